@@ -30,7 +30,7 @@ run() {
     local name=$1
     shift
     bin/seedlog sim "$@" 2>"$work/log" >"$work/$name.all" || { tail -n 60 "$work/log" "$work/$name.all"; fail "$name"; }
-    grep '^seed ' "$work/$name.all" | sort -n -k2,2 >"$work/$name"
+    grep '^seed ' "$work/$name.all" | tr -s ' ' | sort -n -k2,2 >"$work/$name"
 }
 
 # same NAME: checks that a run has the same results as the first one
@@ -44,7 +44,8 @@ interpret() {
     local name=$1
     sort -n -k5,5 "$work/first" | head -n "$interpreted" | sort -n -k2,2 >"$work/short"
     awk '{ print $2 }' "$work/short" | SEEDLOG_OPTS=-Xint xargs -P "$jobs" -n 1 \
-        sh -c 'bin/seedlog sim --seed "$1" 2>/dev/null || true' sh | sort -n -k2,2 >"$work/interpreted"
+        sh -c 'bin/seedlog sim --seed "$1" 2>/dev/null || true' sh | grep '^seed ' | tr -s ' ' \
+        | sort -n -k2,2 >"$work/interpreted"
     diff "$work/short" "$work/interpreted" || fail "$name: other runs than in the first JVM"
     echo "ok: $name"
 }

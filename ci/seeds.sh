@@ -12,6 +12,7 @@ source ci/lib.sh
 # The launcher sizes the heap of the simulator by its jobs.
 unset KAFKA_HEAP_OPTS
 
-# The lines of good seeds and the counters would hide the failures.
-bin/seedlog sim "$@" --jobs "$(nproc)" --verify-determinism --skip-open specs/regressions/open \
-    | grep --line-buffered -vE '^(seed [0-9]+ ok |  |$)' || fail "some seeds are not fine"
+mkdir -p target/plans
+# The lines of good seeds would hide the failures.
+bin/seedlog sim "$@" --jobs "$(nproc)" --verify-determinism --skip-open specs/regressions/open --save-in target/plans \
+    | grep --line-buffered -vE '^(seed [0-9]+ +ok |run +verdict |$)' || fail "some seeds are not fine"

@@ -51,7 +51,8 @@ final class FaultParser {
     private static Fault scheduled(FaultKind kind, String text) {
         Matcher parts = SCHEDULED.matcher(text);
         if (!parts.matches() || kind.hasDuration() != (parts.group("for") != null)) {
-            throw expected(kind.id() + " " + examples(kind).get(0) + " at 12.4 s" + (kind.hasDuration() ? " for 3 s" : ""));
+            throw expected(
+                    kind.id() + " " + examples(kind).get(0) + " at 12.4 s" + (kind.hasDuration() ? " for 3 s" : ""));
         }
         Target target = target(parts.group("target"));
         if (target == null || !kind.accepts(target)) {

@@ -128,7 +128,8 @@ public final class PlanDefaults {
                     new ProducerPlan.Sizes(5, 100, true), Nanos.ofMillis(100), 10);
             case CONSUMER -> new ConsumerPlan(client, FETCHING, topics, Fault.CERTAIN_PERMILLE, true, 0);
             case MEMBER -> new MemberPlan(client, FETCHING, group("group-0"), topics, 0, PAUSE_NANOS);
-            case WRITER -> new TransactionPlan.Writer(client, SENDING, transaction(id), "transactions", 10, PAUSE_NANOS);
+            case WRITER ->
+                    new TransactionPlan.Writer(client, SENDING, transaction(id), "transactions", 10, PAUSE_NANOS);
             case PIPELINE -> new TransactionPlan.Pipeline(client, new ConsumeTransformProduce.Settings(
                     group("pipeline"), FETCHING.committedOnly().withoutSessions(), SENDING, transaction(id)),
                     "transactions", "transformed");

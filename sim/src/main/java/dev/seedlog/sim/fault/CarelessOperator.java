@@ -45,24 +45,31 @@ final class CarelessOperator {
     }
 
     /** Stops a broker for a mistake. The stopped brokers start again within {@code maxDownMs}. */
-    void act(ServerNode server, int maxDownMs, RandomSource random) {
+    FaultOutcome act(ServerNode server, int maxDownMs, RandomSource random) {
         Broker victim = brokers.stream().filter(broker -> broker.server == server).findFirst().orElse(null);
-        if (victim == null || busy || !victim.server.isRegistered() || victim.operator.diskFailed()
-                || !machines.budget().allowsLostDisk(victim.server)) {
-            return;
+        if (busy) {
+            return FaultOutcome.skipped("an earlier careless-operator is in progress");
+        }
+        if (victim == null || !victim.server.isRegistered() || victim.operator.diskFailed()) {
+            return FaultOutcome.skipped("it needs a registered broker without disk errors");
+        }
+        if (!machines.budget().allowsLostDisk(victim.server)) {
+            return FaultOutcome.OVER_BUDGET;
         }
         busy = true;
+        var outcome = new FaultOutcome.Pending(FaultOutcome.incomplete("the faults ended during the shutdown"));
         List<Broker> stopped = new ArrayList<>(random.nextInt(3) == 0 ? brokers : List.of());
         stopped.remove(victim);
         stopped.add(victim);
         boolean kills = random.nextInt(4) == 0;
         // The victim is the last one to stop, so that it is often the last leader.
         stop(stopped, 0, kills, () -> {
-            makeMistake(victim, random);
+            outcome.set(makeMistake(victim, random));
             brokers.forEach(broker -> broker.mistakes.backUp(random));
             stopped.forEach(broker -> broker.operator.startLater(FaultSite.MILLI * (1 + random.nextInt(maxDownMs))));
             busy = false;
         });
+        return outcome;
     }
 
     private void stop(List<Broker> stopped, int next, boolean kills, Runnable then) {
@@ -97,15 +104,19 @@ final class CarelessOperator {
         then.run();
     }
 
-    private void makeMistake(Broker victim, RandomSource random) {
-        if (victim.server.node().running() || victim.operator.diskFailed()
-                || !machines.budget().allowsLostDisk(victim.server)) {
-            return;
+    private FaultOutcome makeMistake(Broker victim, RandomSource random) {
+        if (victim.server.node().running() || victim.operator.diskFailed()) {
+            return FaultOutcome.incomplete("the broker was started again, or its disk failed");
+        }
+        if (!machines.budget().allowsLostDisk(victim.server)) {
+            return FaultOutcome.incomplete("after the shutdown, the fault budget forbade the mistake");
         }
         Runnable mistake = victim.mistakes.draw(random);
         if (mistake != null) {
             machines.lose(victim.server, mistake, FaultKind.CARELESS_OPERATOR);
+            return FaultOutcome.HIT;
         }
+        return FaultOutcome.incomplete("the broker has no log, or its metadata version has no directory ids");
     }
 
     /** Makes no more mistakes. A clean shutdown in progress ends now. */

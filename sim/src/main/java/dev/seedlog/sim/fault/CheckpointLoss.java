@@ -41,9 +41,9 @@ final class CheckpointLoss {
         this.operator = operator;
     }
 
-    void lose(RandomSource random) {
+    FaultOutcome lose(RandomSource random) {
         if (!server.node().running()) {
-            return;
+            return FaultOutcome.DOWN;
         }
         server.node().resume();
         server.node().kill();
@@ -62,6 +62,7 @@ final class CheckpointLoss {
             site.episodes().happened(FaultKind.LOST_CHECKPOINTS);
         }
         operator.startLater(FaultSite.MILLI);
+        return lost ? FaultOutcome.HIT : FaultOutcome.incomplete("its variant chose no file");
     }
 
     private List<String> derived(String directory) {

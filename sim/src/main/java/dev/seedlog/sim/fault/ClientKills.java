@@ -18,14 +18,16 @@ final class ClientKills {
         this.killable = killable;
     }
 
-    void kill(SimNode victim, long downNanos) {
-        if (victim.running() && killable.containsKey(victim)) {
-            victim.resume();
-            victim.kill();
-            requireNonNull(killable.get(victim)).died();
-            site.episodes().happened(FaultKind.CLIENT_KILL);
-            site.world().in(downNanos, () -> start(victim));
+    FaultOutcome kill(SimNode victim, long downNanos) {
+        if (!victim.running() || !killable.containsKey(victim)) {
+            return victim.running() ? FaultOutcome.skipped("this client cannot be killed") : FaultOutcome.DOWN;
         }
+        victim.resume();
+        victim.kill();
+        requireNonNull(killable.get(victim)).died();
+        site.episodes().happened(FaultKind.CLIENT_KILL);
+        site.world().in(downNanos, () -> start(victim));
+        return FaultOutcome.HIT;
     }
 
     /** Starts all stopped clients. */

@@ -22,21 +22,21 @@ final class ClockFaults {
         this.site = site;
     }
 
-    void drift(SimNode machine, RandomSource random) {
+    FaultOutcome drift(SimNode machine, RandomSource random) {
         int max = DRIFTS_PPM[random.nextInt(DRIFTS_PPM.length)];
         machine.clock().setDrift(random.nextInt(2 * max + 1) - max);
         drifting.add(machine);
-        seenSoon(FaultKind.CLOCK_DRIFT);
+        return seenSoon(FaultKind.CLOCK_DRIFT);
     }
 
-    void forth(SimNode machine, RandomSource random) {
+    FaultOutcome forth(SimNode machine, RandomSource random) {
         machine.clock().jumpWall(jump(random));
-        seenSoon(FaultKind.CLOCK_FORTH);
+        return seenSoon(FaultKind.CLOCK_FORTH);
     }
 
-    void back(SimNode machine, RandomSource random) {
+    FaultOutcome back(SimNode machine, RandomSource random) {
         machine.clock().jumpWall(-jump(random));
-        seenSoon(FaultKind.CLOCK_BACK);
+        return seenSoon(FaultKind.CLOCK_BACK);
     }
 
     /** Repairs all clocks. Otherwise, a timeout could expire on one side long before the other side expects it. */
@@ -44,8 +44,8 @@ final class ClockFaults {
         drifting.forEach(machine -> machine.clock().setDrift(0));
     }
 
-    private void seenSoon(FaultKind kind) {
-        site.episodes().begin(kind, SEEN_WITHIN_MS * FaultSite.MILLI, () -> {});
+    private FaultOutcome seenSoon(FaultKind kind) {
+        return site.episodes().begin(kind, SEEN_WITHIN_MS * FaultSite.MILLI, () -> {});
     }
 
     private long jump(RandomSource random) {

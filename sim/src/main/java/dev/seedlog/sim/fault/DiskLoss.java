@@ -29,11 +29,14 @@ final class DiskLoss {
         this.machines = machines;
     }
 
-    void lose(long downNanos, RandomSource random) {
+    FaultOutcome lose(long downNanos, RandomSource random) {
         List<String> directories = directories(random);
         boolean powerToo = random.nextInt(2) == 0;
-        if (directories.isEmpty() || !machines.budget().allowsLostDisk(server)) {
-            return;
+        if (directories.isEmpty()) {
+            return FaultOutcome.skipped("the fault budget forbids it, because the quorum cannot spare this voter");
+        }
+        if (!machines.budget().allowsLostDisk(server)) {
+            return FaultOutcome.OVER_BUDGET;
         }
         SimNode node = server.node();
         node.resume();
@@ -44,6 +47,7 @@ final class DiskLoss {
         }
         machines.loseDirectories(server, directories);
         operator.startLater(downNanos);
+        return FaultOutcome.HIT;
     }
 
     private List<String> directories(RandomSource random) {

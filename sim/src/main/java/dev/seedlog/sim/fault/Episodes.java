@@ -7,6 +7,7 @@ import dev.seedlog.sim.report.Totals;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The active faults. A fault is counted at its end if it had an effect. */
 public final class Episodes {
@@ -32,11 +33,12 @@ public final class Episodes {
     }
 
     /** A fault from its start to its end. */
-    public final class Episode {
+    public final class Episode implements FaultOutcome {
         private final FaultKind kind;
         private final long hitsBefore;
         private final Runnable repair;
         private boolean ended;
+        private boolean wasCounted;
 
         private Episode(FaultKind kind, Runnable repair) {
             this.kind = kind;
@@ -49,6 +51,12 @@ public final class Episodes {
             return hitsOf(kind) > hitsBefore;
         }
 
+        /** The world counts hits by kind, so overlapping faults of one kind share their hits. */
+        @Override
+        public @Nullable String missReason() {
+            return (ended ? wasCounted : hasHit()) ? null : missOf(kind).missReason();
+        }
+
         /** Ends the fault, unless it has ended. */
         public void end() {
             if (!ended) {
@@ -57,6 +65,7 @@ public final class Episodes {
                 repair.run();
                 listener.onFault(kind, FaultListener.Moment.ENDS);
                 if (hasHit()) {
+                    wasCounted = true;
                     totals.hit(kind, 1);
                 }
             }
@@ -72,9 +81,10 @@ public final class Episodes {
     }
 
     /** Starts a fault that ends after a time. */
-    void begin(FaultKind kind, long nanos, Runnable repair) {
+    FaultOutcome begin(FaultKind kind, long nanos, Runnable repair) {
         Episode episode = begin(kind, repair);
         world.in(nanos, episode::end);
+        return episode;
     }
 
     /** Counts a fault without duration. */
@@ -88,6 +98,23 @@ public final class Episodes {
         for (Episode episode : List.copyOf(open)) {
             episode.end();
         }
+    }
+
+    /** The outcome of a fault for which the world has counted no hit. */
+    static FaultOutcome missOf(FaultKind kind) {
+        return FaultOutcome.hitNothing(switch (kind) {
+            case PAUSE, CLIENT_PAUSE -> "no work of the process was delayed";
+            case CLOCK_DRIFT, CLOCK_FORTH, CLOCK_BACK -> "no process read the changed clock";
+            case CLOG, PARTITION, ONE_WAY_PARTITION, HALF_OPEN, SLOW_LINK, SLOW_PERIODS, CHUNKS ->
+                    "no bytes were sent on its links";
+            case RESET -> "no connection to its peers was open";
+            case REFUSE -> "no peer tried to connect";
+            case SLOW_DISK, STUCK_DISK -> "the node flushed nothing";
+            case READ_ERROR, WRITE_ERROR, FLUSH_ERROR, FULL_DISK -> "no disk operation failed";
+            case BIT_ROT, MISDIRECTED_WRITE -> "the node did not read the damaged bytes";
+            case RARE_PATHS -> "no node took this path";
+            default -> "no process noticed it";
+        });
     }
 
     private long hitsOf(FaultKind kind) {

@@ -24,6 +24,8 @@ final class LeaderFaults {
     private static final long SECOND = 1_000 * FaultSite.MILLI;
     private static final long PATIENCE_NANOS = 25 * SECOND;
     private static final int LONGEST_BAD_RETURN_MS = 5_000;
+    private static final FaultOutcome NO_LEADER = FaultOutcome.incomplete("the partition had no leader");
+    private static final FaultOutcome NO_SUCCESSOR = FaultOutcome.incomplete("no successor was elected in time");
 
     private final FaultSite site;
     private final CommittedMetadata metadata;
@@ -43,17 +45,17 @@ final class LeaderFaults {
     }
 
     /** Kills the leader, then the next one after its election or after the first one has restarted. */
-    void chain(Target.Leader role, RandomSource random) {
+    FaultOutcome chain(Target.Leader role, RandomSource random) {
         if (random.nextInt(2) == 0) {
             faults.slowLinks(ProcessRole.BROKER, 10 * SECOND, random);
         }
-        hit(idOf(role), 1, 2 + random.nextInt(3), random);
+        return hit(idOf(role), 1, 2 + random.nextInt(3), random);
     }
 
-    private void hit(PartitionId target, int number, int max, RandomSource random) {
+    private FaultOutcome hit(PartitionId target, int number, int max, RandomSource random) {
         PartitionImage partition = partition(target);
         if (partition == null || !partition.hasLeader()) {
-            return;
+            return NO_LEADER;
         }
         int leader = partition.leader();
         long epoch = brokerEpoch(leader);
@@ -66,20 +68,23 @@ final class LeaderFaults {
             site.episodes().happened(FaultKind.FAILOVER_CHAIN);
         }
         boolean untilBack = random.nextInt(3) > 0;
+        var outcome = new FaultOutcome.Pending(NO_SUCCESSOR);
         if (number < max) {
             moments.once(() -> anotherLeads(target, leader) && (!untilBack || isBack(leader, epoch)), PATIENCE_NANOS,
-                    () -> moments.in(TargetedFaults.shortly(random), () -> hit(target, number + 1, max, random)));
+                    () -> moments.in(TargetedFaults.shortly(random),
+                            () -> outcome.set(hit(target, number + 1, max, random))));
         }
+        return number > 1 ? FaultOutcome.HIT : outcome;
     }
 
     /**
      * Partitions a leader from its followers, and later from the controller, but not from clients: it continues to
      * accept records while another leader is elected. When it is back in the ISR, its successor fails.
      */
-    void isolate(Target.Leader role, RandomSource random) {
+    FaultOutcome isolate(Target.Leader role, RandomSource random) {
         PartitionId target = idOf(role);
         if (site.world().nowNanos() < freeAtNanos) {
-            return;
+            return FaultOutcome.skipped("an earlier isolated-leader is in progress");
         }
         // Two of these faults at once could leave no available leader.
         freeAtNanos = site.world().nowNanos() + 2 * PATIENCE_NANOS;
@@ -87,16 +92,18 @@ final class LeaderFaults {
         if (random.nextInt(2) == 0) {
             // Right after the election, no follower has fetched in the new epoch.
             faults.kill(leader, FaultSite.MILLI);
-            moments.once(() -> anotherLeads(target, leader), PATIENCE_NANOS, () -> isolateLeader(target, random));
-        } else {
-            isolateLeader(target, random);
+            var outcome = new FaultOutcome.Pending(NO_SUCCESSOR);
+            moments.once(() -> anotherLeads(target, leader), PATIENCE_NANOS,
+                    () -> outcome.set(isolateLeader(target, random)));
+            return outcome;
         }
+        return isolateLeader(target, random);
     }
 
-    private void isolateLeader(PartitionId target, RandomSource random) {
+    private FaultOutcome isolateLeader(PartitionId target, RandomSource random) {
         PartitionImage partition = partition(target);
         if (partition == null || !partition.hasLeader()) {
-            return;
+            return NO_LEADER;
         }
         int leader = partition.leader();
         long nanos = SECOND * (10 + random.nextInt(15));
@@ -112,10 +119,12 @@ final class LeaderFaults {
             faults.slowLinks(ProcessRole.BROKER, PATIENCE_NANOS, random);
             cuts.forEach(Episodes.Episode::end);
         };
+        var outcome = new FaultOutcome.Pending(NO_SUCCESSOR);
         boolean atOnce = random.nextInt(2) == 0;
         moments.in(nanos + SECOND, reunite);
         moments.once(() -> anotherLeads(target, leader), nanos + PATIENCE_NANOS, () -> {
             site.episodes().happened(FaultKind.ISOLATED_LEADER);
+            outcome.set(FaultOutcome.HIT);
             if (atOnce) {
                 // Before the new leader has appended more than the old one.
                 moments.in(TargetedFaults.shortly(random), reunite);
@@ -125,6 +134,7 @@ final class LeaderFaults {
                     nanos + PATIENCE_NANOS,
                     () -> moments.in(TargetedFaults.shortly(random), () -> hitNext(target, random)));
         });
+        return outcome;
     }
 
     private void hitNext(PartitionId target, RandomSource random) {

@@ -93,11 +93,29 @@ public final class LogDamage {
     }
 
     /** Flips a bit of a segment or of a file that can be rebuilt from the segments. */
-    public void flip(long nanos, RandomSource random) {
+    public FaultOutcome flip(long nanos, RandomSource random) {
         if (random.nextInt(DERIVED_ONE_IN) == 0) {
-            flipDerived(nanos, random);
-            return;
+            return outcomeOf(() -> flipDerived(nanos, random));
         }
+        return outcomeOf(() -> flipInSegment(nanos, random));
+    }
+
+    private FaultOutcome outcomeOf(Runnable attempt) {
+        if (damage != null) {
+            return FaultOutcome.skipped("the node already has a damaged file");
+        }
+        attempt.run();
+        if (damage != null) {
+            return damage.episode;
+        }
+        if (!server.node().running()) {
+            return FaultOutcome.DOWN;
+        }
+        return budget.allowsDamagedLog(server) ? FaultOutcome.skipped("its variant found no bytes that may be damaged")
+                : FaultOutcome.OVER_BUDGET;
+    }
+
+    private void flipInSegment(long nanos, RandomSource random) {
         Segment segment = drawSegment(random);
         if (segment != null) {
             Batch batch = segment.batches.get(random.nextInt(segment.batches.size()));
@@ -157,7 +175,7 @@ public final class LogDamage {
     /** Flips a bit of a file that can be rebuilt, or writes zeros into it. */
     private void flipDerived(long nanos, RandomSource random) {
         List<TopicPartition> partitions = recorder.partitions();
-        if (damage != null || partitions.isEmpty()) {
+        if (partitions.isEmpty()) {
             return;
         }
         String directory = server.directoryOf(partitions.get(random.nextInt(partitions.size())));
@@ -184,7 +202,11 @@ public final class LogDamage {
     }
 
     /** Writes the start of a batch, up to one sector, over the records of another batch. */
-    public void misdirect(long nanos, RandomSource random) {
+    public FaultOutcome misdirect(long nanos, RandomSource random) {
+        return outcomeOf(() -> tryToMisdirect(nanos, random));
+    }
+
+    private void tryToMisdirect(long nanos, RandomSource random) {
         Segment from = drawSegment(random);
         for (int i = 0; from != null && i < MAX_DRAWS && damage == null; i++) {
             Segment other = drawSegment(random);
@@ -207,10 +229,10 @@ public final class LogDamage {
         }
     }
 
-    /** Draws a segment that may be damaged; null if there is none, or if there is other damage. */
+    /** Draws a segment that may be damaged; null if there is none. */
     private @Nullable Segment drawSegment(RandomSource random) {
         List<TopicPartition> partitions = recorder.partitions();
-        if (damage != null || partitions.isEmpty() || !server.node().running() || !budget.allowsDamagedLog(server)) {
+        if (partitions.isEmpty() || !server.node().running() || !budget.allowsDamagedLog(server)) {
             return null;
         }
         TopicPartition partition = partitions.get(random.nextInt(partitions.size()));

@@ -33,17 +33,21 @@ public final class MachineFaults {
     }
 
     /** Cuts the power of a machine, or kills the process if the budget forbids it. */
-    void cutPower(ServerNode server, FaultKind kind) {
+    FaultOutcome cutPower(ServerNode server, FaultKind kind) {
         if (budget.allowsPowerCut(server)) {
             beforeLoss.run();
             budget.powerCut(server);
             server.node().powerCut();
             episodes.happened(kind);
             totals.add(budget.isExceeded() ? Count.CUTS_BEYOND_BUDGET : Count.CUTS_WITHIN_BUDGET, 1);
-        } else if (server.node().running()) {
+            return FaultOutcome.HIT;
+        }
+        if (server.node().running()) {
             server.node().kill();
             episodes.happened(FaultKind.KILL);
+            return FaultOutcome.incomplete("the fault budget forbids a power cut, so the process was only killed");
         }
+        return FaultOutcome.OVER_BUDGET;
     }
 
     /** Whether a voter of the quorum may lose its metadata. */

@@ -35,10 +35,10 @@ final class MetadataDamage {
         this.keepsCheckpoints = !plan.has(FaultKind.LOST_CHECKPOINTS);
     }
 
-    void flip(ServerNode server, RandomSource random) {
+    FaultOutcome flip(ServerNode server, RandomSource random) {
         boolean isVoterDamaged = isVoterDamaged();
         if (!plan.mayDamageMetadataOf(server.id()) || server.isController() && isVoterDamaged) {
-            return;
+            return FaultOutcome.skipped("the fault budget forbids it, because the quorum cannot spare this voter");
         }
         MetadataFiles files = new MetadataFiles(server.node().disk(), server.directories().get(0));
         String name = random.nextInt(SNAPSHOT_ONE_IN) == 0 ? files.damageSnapshot(random) : null;
@@ -52,6 +52,7 @@ final class MetadataDamage {
             setAsideBefore = files.setAside();
             healedAtNanos = Long.MAX_VALUE;
         }
+        return name != null ? FaultOutcome.HIT : FaultOutcome.skipped("its variant found no file that may be damaged");
     }
 
     private boolean isVoterDamaged() {

@@ -13,6 +13,7 @@ import dev.seedlog.sim.draw.Fault.Scheduled;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.Target;
+import dev.seedlog.sim.report.MissedFault;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.history.Recorder;
@@ -20,6 +21,8 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,8 @@ public final class Nemesis {
     private static final long TARGET_TIMEOUT_NANOS = Nanos.ofSeconds(10);
 
     private final List<Fault> faults;
+    /** The outcomes of the faults whose time has come, by their index. */
+    private final Map<Integer, FaultOutcome> outcomes = new TreeMap<>();
     private final ServerCluster cluster;
     private final Totals totals;
     private final FaultSite site;
@@ -82,25 +87,29 @@ public final class Nemesis {
 
     /** Schedules the faults. One whose time has passed is injected at once. */
     public void begin() {
-        for (Fault fault : faults) {
-            if (fault instanceof Scheduled scheduled) {
-                events.in(Nanos.ofMillis(scheduled.atMs()) - site.world().nowNanos(), () -> awaitTarget(scheduled));
+        for (int i = 0; i < faults.size(); i++) {
+            int index = i;
+            if (faults.get(i) instanceof Scheduled scheduled) {
+                events.in(Nanos.ofMillis(scheduled.atMs()) - site.world().nowNanos(),
+                        () -> outcomes.put(index, awaitTarget(scheduled)));
             }
         }
     }
 
-    private void awaitTarget(Scheduled fault) {
+    private FaultOutcome awaitTarget(Scheduled fault) {
+        var outcome = new FaultOutcome.Pending(FaultOutcome.skipped("its target did not exist at that time"));
         events.once(
                 () -> targets.machine(fault.target()).isPresent(),
                 TARGET_TIMEOUT_NANOS,
-                () -> targets.machine(fault.target()).ifPresent(machine -> inject(fault, machine)));
+                () -> targets.machine(fault.target()).ifPresent(machine -> outcome.set(inject(fault, machine))));
+        return outcome;
     }
 
-    private void inject(Scheduled fault, SimNode machine) {
+    private FaultOutcome inject(Scheduled fault, SimNode machine) {
         nodes.forEach(node -> node.operator().watch());
         RandomSource random = new SeededRandom(fault.variant()).fork(fault.kind().id());
         long nanos = Nanos.ofMillis(fault.durationMs());
-        switch (fault.kind()) {
+        return switch (fault.kind()) {
             case KILL -> node(machine).processes().kill(nanos, fault.timing());
             case POWER_CUT -> node(machine).processes().cutPower(nanos, fault.timing());
             case RELAPSE -> node(machine).processes().relapse(random);
@@ -133,15 +142,12 @@ public final class Nemesis {
             case CONTROLLER_CHAIN -> quorum.chain(random);
             case BLACKOUT -> quorum.blackout(random);
             default -> throw new IllegalStateException("no injection is known for " + fault);
-        }
+        };
     }
 
-    private void flipBit(Target target, SimNode machine, long nanos, RandomSource random) {
-        if (target instanceof Target.MetadataLog) {
-            metadataDamage.flip(server(machine), random);
-        } else {
-            node(machine).damage().flip(nanos, random);
-        }
+    private FaultOutcome flipBit(Target target, SimNode machine, long nanos, RandomSource random) {
+        return target instanceof Target.MetadataLog ? metadataDamage.flip(server(machine), random)
+                : node(machine).damage().flip(nanos, random);
     }
 
     private ServerNode server(SimNode machine) {
@@ -150,6 +156,28 @@ public final class Nemesis {
 
     private NodeFaults node(SimNode machine) {
         return nodes.get(site.nodes().indexOf(machine));
+    }
+
+    /** The faults of the plan that were skipped or have hit nothing so far, each with its reason. */
+    public List<MissedFault> missed() {
+        List<MissedFault> missed = new ArrayList<>();
+        for (int i = 0; i < faults.size(); i++) {
+            String reason = outcome(i).missReason();
+            if (reason != null) {
+                missed.add(new MissedFault(faults.get(i), reason));
+            }
+        }
+        return missed;
+    }
+
+    private FaultOutcome outcome(int index) {
+        Fault fault = faults.get(index);
+        if (fault instanceof Scheduled) {
+            return outcomes.getOrDefault(index, FaultOutcome.skipped("the faults ended before its time"));
+        }
+        long hits = fault instanceof Fault.RarePath path ? site.world().faults().taken().getOrDefault(path.id(), 0L)
+                : site.world().hits().count(requireNonNull(fault.kind().hit()));
+        return hits > 0 ? FaultOutcome.HIT : Episodes.missOf(fault.kind());
     }
 
     /** Ends all faults, and starts the stopped nodes. */

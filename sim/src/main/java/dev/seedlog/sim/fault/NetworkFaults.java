@@ -19,52 +19,54 @@ final class NetworkFaults {
         this.site = site;
     }
 
-    void clog(SimNode node, long nanos, RandomSource random) {
+    FaultOutcome clog(SimNode node, long nanos, RandomSource random) {
         SimNode peer = site.peer(node, random);
         if (random.nextInt(2) == 0) {
             network().clog(peer, node, nanos);
         } else {
             network().clog(node, peer, nanos);
         }
-        site.episodes().begin(FaultKind.CLOG, nanos, () -> {});
+        return site.episodes().begin(FaultKind.CLOG, nanos, () -> {});
     }
 
-    void partition(SimNode node, long nanos, RandomSource random) {
+    FaultOutcome partition(SimNode node, long nanos, RandomSource random) {
         network().partitionFor(List.of(node), site.somePeers(node, random), nanos);
-        site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
+        return site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
     }
 
-    void partitionOneWay(SimNode node, long nanos, RandomSource random) {
+    FaultOutcome partitionOneWay(SimNode node, long nanos, RandomSource random) {
         List<SimNode> alone = List.of(node);
         List<SimNode> peers = site.somePeers(node, random);
         boolean fromNode = random.nextInt(2) == 0;
         network().partitionOneWay(fromNode ? alone : peers, fromNode ? peers : alone, nanos);
-        site.episodes().begin(FaultKind.ONE_WAY_PARTITION, nanos, () -> {});
+        return site.episodes().begin(FaultKind.ONE_WAY_PARTITION, nanos, () -> {});
     }
 
-    void reset(SimNode node, RandomSource random) {
+    FaultOutcome reset(SimNode node, RandomSource random) {
         Episodes.Episode episode = site.episodes().begin(FaultKind.RESET, () -> {});
         site.somePeers(node, random).forEach(peer -> network().reset(peer, node));
         episode.end();
+        return episode;
     }
 
-    void halfOpen(SimNode node, RandomSource random) {
+    FaultOutcome halfOpen(SimNode node, RandomSource random) {
         site.somePeers(node, random).forEach(peer -> network().silence(peer, node));
         // Bytes that are sent from now on show the effect.
-        site.episodes().begin(FaultKind.HALF_OPEN, FaultSite.duration(random, SEEN_WITHIN_MS), () -> {});
+        return site.episodes().begin(FaultKind.HALF_OPEN, FaultSite.duration(random, SEEN_WITHIN_MS), () -> {});
     }
 
-    void refuse(SimNode node, long nanos, RandomSource random) {
+    FaultOutcome refuse(SimNode node, long nanos, RandomSource random) {
         network().refuseConnects(node, true);
-        site.episodes().begin(FaultKind.REFUSE, nanos,
+        FaultOutcome outcome = site.episodes().begin(FaultKind.REFUSE, nanos,
                 () -> network().refuseConnects(node, false));
         if (random.nextInt(2) == 0) {
             // Resets connections, so that new ones are attempted.
             site.somePeers(node, random).forEach(peer -> network().reset(peer, node));
         }
+        return outcome;
     }
 
-    void slow(SimNode node, long nanos, RandomSource random) {
+    FaultOutcome slow(SimNode node, long nanos, RandomSource random) {
         long latencyFactor = 1 + random.nextInt(MAX_LATENCY_FACTOR);
         long bandwidthDivisor = random.nextInt(2) == 0 ? 1 : 1 + random.nextInt(MAX_BANDWIDTH_DIVISOR);
         int directions = random.nextInt(3);
@@ -76,7 +78,7 @@ final class NetworkFaults {
                 network().degrade(node, peer, latencyFactor, bandwidthDivisor, nanos);
             }
         }
-        site.episodes().begin(FaultKind.SLOW_LINK, nanos, () -> {});
+        return site.episodes().begin(FaultKind.SLOW_LINK, nanos, () -> {});
     }
 
     private SimNetwork network() {

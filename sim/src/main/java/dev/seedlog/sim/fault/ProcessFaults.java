@@ -7,6 +7,7 @@ import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Kills, stops and pauses a node's process. */
 final class ProcessFaults {
@@ -43,61 +44,68 @@ final class ProcessFaults {
         }
     }
 
-    void kill(long downNanos, Timing timing) {
-        if (node.running()) {
-            node.resume();
-            happen(downNanos, timing, () -> {
-                node.kill();
-                site.episodes().happened(FaultKind.KILL);
-            });
+    FaultOutcome kill(long downNanos, Timing timing) {
+        if (!node.running()) {
+            return FaultOutcome.DOWN;
         }
+        node.resume();
+        return happen(downNanos, timing, () -> {
+            node.kill();
+            site.episodes().happened(FaultKind.KILL);
+            return FaultOutcome.HIT;
+        });
     }
 
-    void cutPower(long downNanos, Timing timing) {
-        if (node.powered()) {
-            node.resume();
-            happen(downNanos, timing, () -> machines.cutPower(server, FaultKind.POWER_CUT));
+    FaultOutcome cutPower(long downNanos, Timing timing) {
+        if (!node.powered()) {
+            return FaultOutcome.skipped("the machine is already off");
         }
+        node.resume();
+        return happen(downNanos, timing, () -> machines.cutPower(server, FaultKind.POWER_CUT));
     }
 
     /**
      * Kills the process, and cuts the power soon after the restart: the new process has used data of the page cache
      * that was never flushed.
      */
-    void relapse(RandomSource random) {
-        if (node.running()) {
-            int turns = random.nextInt(FaultSite.one(List.of(2, 10, 50), random));
-            node.resume();
-            node.kill();
-            site.episodes().happened(FaultKind.KILL);
-            operator.startLater(FaultSite.MILLI);
-            site.world().in(2 * FaultSite.MILLI, () -> cutPowerAfter(turns, node.incarnation()));
+    FaultOutcome relapse(RandomSource random) {
+        if (!node.running()) {
+            return FaultOutcome.DOWN;
         }
+        int turns = random.nextInt(FaultSite.one(List.of(2, 10, 50), random));
+        node.resume();
+        node.kill();
+        site.episodes().happened(FaultKind.KILL);
+        operator.startLater(FaultSite.MILLI);
+        var outcome = new FaultOutcome.Pending(FaultOutcome.incomplete("the new process wrote too little"));
+        site.world().in(2 * FaultSite.MILLI, () -> cutPowerAfter(turns, node.incarnation(), outcome));
+        return outcome;
     }
 
-    private void cutPowerAfter(int writingTurns, int incarnation) {
+    private void cutPowerAfter(int writingTurns, int incarnation, FaultOutcome.Pending outcome) {
         node.inWritingTurn(() -> {
             if (writingTurns > 0) {
-                cutPowerAfter(writingTurns - 1, incarnation);
+                cutPowerAfter(writingTurns - 1, incarnation, outcome);
             } else if (!over && node.incarnation() == incarnation) {
-                machines.cutPower(server, FaultKind.RELAPSE);
+                outcome.set(machines.cutPower(server, FaultKind.RELAPSE));
                 operator.startLater(FaultSite.MILLI);
             }
         });
     }
 
     /** Kills the node now, during its next turn that writes, or after a rare path. */
-    private void happen(long downNanos, Timing timing, Runnable death) {
+    private FaultOutcome happen(long downNanos, Timing timing, Supplier<FaultOutcome> death) {
+        var outcome = new FaultOutcome.Pending(FaultOutcome.skipped("the faults ended before its moment"));
         if (!node.running() || timing == Timing.AT_ONCE) {
-            death.run();
+            outcome.set(death.get());
             operator.startLater(downNanos);
-            return;
+            return outcome;
         }
         boolean[] happened = new boolean[1];
         Consumer<Runnable> once = note -> {
             if (!happened[0] && !over) {
                 happened[0] = true;
-                death.run();
+                outcome.set(death.get());
                 note.run();
                 operator.startLater(downNanos);
             }
@@ -109,12 +117,13 @@ final class ProcessFaults {
             node.inWritingTurn(() -> once.accept(machines::diedInTurn));
         }
         site.world().in(afterRarePath ? RARE_PATH_PATIENCE_NANOS : PATIENCE_NANOS, () -> once.accept(() -> {}));
+        return outcome;
     }
 
     /** Shuts the node down. It is killed after a timeout, as by a service manager. */
-    void restart(long downNanos) {
+    FaultOutcome restart(long downNanos) {
         if (!node.running() || node.paused()) {
-            return;
+            return FaultOutcome.skipped("the process is down or paused");
         }
         int incarnation = node.incarnation();
         stopping = incarnation;
@@ -125,31 +134,35 @@ final class ProcessFaults {
                 node.kill();
             }
         });
-        startWhenStopped(incarnation, downNanos);
+        var outcome = new FaultOutcome.Pending(FaultOutcome.incomplete("no clean shutdown was observed"));
+        startWhenStopped(incarnation, downNanos, outcome);
+        return outcome;
     }
 
-    private void startWhenStopped(int incarnation, long downNanos) {
+    private void startWhenStopped(int incarnation, long downNanos, FaultOutcome.Pending outcome) {
         site.world().in(downNanos, () -> {
             if (node.incarnation() == incarnation && !node.running()) {
                 if (node.exitStatus() == 0 && node.fatalReason() == null) {
                     site.episodes().happened(FaultKind.CLEAN_RESTART);
+                    outcome.set(FaultOutcome.HIT);
                 }
                 operator.start();
             } else if (node.incarnation() == incarnation && !over) {
-                startWhenStopped(incarnation, downNanos);
+                startWhenStopped(incarnation, downNanos, outcome);
             }
         });
     }
 
-    static void pause(FaultKind kind, FaultSite site, SimNode who, long nanos) {
-        if (who.running() && !who.paused()) {
-            int incarnation = who.incarnation();
-            who.pause();
-            site.episodes().begin(kind, nanos, () -> {
-                if (who.incarnation() == incarnation) {
-                    who.resume();
-                }
-            });
+    static FaultOutcome pause(FaultKind kind, FaultSite site, SimNode who, long nanos) {
+        if (!who.running() || who.paused()) {
+            return FaultOutcome.skipped("the process is down or paused");
         }
+        int incarnation = who.incarnation();
+        who.pause();
+        return site.episodes().begin(kind, nanos, () -> {
+            if (who.incarnation() == incarnation) {
+                who.resume();
+            }
+        });
     }
 }

@@ -25,31 +25,37 @@ final class QuorumFaults {
     }
 
     /** Kills the active controller, then the next one after its election, or those that have elected it. */
-    void chain(RandomSource random) {
+    FaultOutcome chain(RandomSource random) {
         long now = site.world().nowNanos();
-        if (faults.controllers().size() < 2 || moments.controller() == 0 || now < freeAtNanos) {
-            return;
+        if (faults.controllers().size() < 2 || moments.controller() == 0) {
+            return FaultOutcome.skipped("it needs an active controller and a second one");
         }
+        if (now < freeAtNanos) {
+            return FaultOutcome.skipped("an earlier controller-chain is in progress");
+        }
+        var outcome = new FaultOutcome.Pending(FaultOutcome.incomplete("no successor was elected in time"));
         int max = 2 + random.nextInt(4);
         if (random.nextInt(2) == 0) {
-            hit(1, max, random);
+            hit(1, max, random, outcome);
         } else {
             freeAtNanos = now + 3 * PATIENCE_NANOS;
             faults.slowLinks(ProcessRole.CONTROLLER, 2 * PATIENCE_NANOS, random);
-            sway(1, max + 1, random);
+            sway(1, max + 1, random, outcome);
         }
+        return outcome;
     }
 
     /**
      * Partitions each leader from the other controllers until the next one is elected, so that its records are on a
      * minority when it leads again (figure 8 of the Raft paper).
      */
-    private void sway(int number, int max, RandomSource random) {
+    private void sway(int number, int max, RandomSource random, FaultOutcome.Pending outcome) {
         int epoch = moments.epoch();
         Episodes.Episode cut = faults.cutOff(moments.controller(), ProcessRole.CONTROLLER);
         moments.in(PATIENCE_NANOS, cut::end);
         if (number == 2) {
             site.episodes().happened(FaultKind.CONTROLLER_CHAIN);
+            outcome.set(FaultOutcome.HIT);
         }
         if (number == max) {
             freeAtNanos = site.world().nowNanos();
@@ -57,11 +63,11 @@ final class QuorumFaults {
         }
         moments.once(() -> moments.epoch() > epoch, PATIENCE_NANOS, () -> {
             cut.end();
-            moments.in(TargetedFaults.shortly(random), () -> sway(number + 1, max, random));
+            moments.in(TargetedFaults.shortly(random), () -> sway(number + 1, max, random, outcome));
         });
     }
 
-    private void hit(int number, int max, RandomSource random) {
+    private void hit(int number, int max, RandomSource random, FaultOutcome.Pending outcome) {
         int leader = moments.controller();
         int epoch = moments.epoch();
         long nanos = FaultSite.duration(random, 4_000);
@@ -72,13 +78,15 @@ final class QuorumFaults {
         }
         if (number == 2) {
             site.episodes().happened(FaultKind.CONTROLLER_CHAIN);
+            outcome.set(FaultOutcome.HIT);
         }
         if (number < max) {
-            moments.once(() -> moments.epoch() > epoch, PATIENCE_NANOS, () -> elected(number + 1, max, random));
+            moments.once(() -> moments.epoch() > epoch, PATIENCE_NANOS,
+                    () -> elected(number + 1, max, random, outcome));
         }
     }
 
-    private void elected(int number, int max, RandomSource random) {
+    private void elected(int number, int max, RandomSource random, FaultOutcome.Pending outcome) {
         int leader = moments.controller();
         if (random.nextInt(2) == 0) {
             // Only the nodes that have voted know the new epoch.
@@ -86,17 +94,20 @@ final class QuorumFaults {
             faults.controllers().stream().filter(id -> id != leader)
                     .forEach(id -> faults.cutPower(id, FaultSite.MILLI));
         }
-        moments.in(TargetedFaults.shortly(random), () -> hit(number, max, random));
+        moments.in(TargetedFaults.shortly(random), () -> hit(number, max, random, outcome));
     }
 
     /** Cuts the power of all controllers during a commit, or a moment later. */
-    void blackout(RandomSource random) {
+    FaultOutcome blackout(RandomSource random) {
         List<Integer> all = faults.controllers();
         long before = moments.committedOffset();
         long delayNanos = random.nextInt(2) == 0 ? 0 : TargetedFaults.shortly(random);
+        var outcome = new FaultOutcome.Pending(FaultOutcome.skipped("the quorum committed nothing in time"));
         moments.once(() -> moments.committedOffset() > before, PATIENCE_NANOS, () -> moments.in(delayNanos, () -> {
             all.forEach(id -> faults.cutPower(id, FaultSite.duration(random, 2_000)));
             site.episodes().happened(FaultKind.BLACKOUT);
+            outcome.set(FaultOutcome.HIT);
         }));
+        return outcome;
     }
 }

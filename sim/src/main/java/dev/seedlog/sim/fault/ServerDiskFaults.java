@@ -35,41 +35,36 @@ final class ServerDiskFaults {
         this.machines = machines;
     }
 
-    void slow(long nanos, RandomSource random) {
+    FaultOutcome slow(long nanos, RandomSource random) {
         disk().faults().slow(2 + random.nextInt(100));
-        site.episodes().begin(FaultKind.SLOW_DISK, nanos,
+        return site.episodes().begin(FaultKind.SLOW_DISK, nanos,
                 () -> disk().faults().slow(1));
     }
 
-    void stick(long nanos) {
+    FaultOutcome stick(long nanos) {
         disk().faults().stick();
-        site.episodes().begin(FaultKind.STUCK_DISK, nanos,
+        return site.episodes().begin(FaultKind.STUCK_DISK, nanos,
                 () -> disk().faults().unstick());
     }
 
-    void failReads(long nanos, RandomSource random) {
-        if (begin(FaultKind.READ_ERROR, nanos, random)) {
-            disk().faults().failReads(rate(random));
-        }
+    FaultOutcome failReads(long nanos, RandomSource random) {
+        return begin(FaultKind.READ_ERROR, nanos, random, () -> disk().faults().failReads(rate(random)));
     }
 
-    void failWrites(long nanos, RandomSource random) {
-        if (begin(FaultKind.WRITE_ERROR, nanos, random)) {
-            disk().faults().failWrites(rate(random));
-        }
+    FaultOutcome failWrites(long nanos, RandomSource random) {
+        return begin(FaultKind.WRITE_ERROR, nanos, random, () -> disk().faults().failWrites(rate(random)));
     }
 
-    void failFlushes(long nanos, RandomSource random) {
-        if (machines.budget().allowsFailedFlush(server) && begin(FaultKind.FLUSH_ERROR, nanos, random)) {
-            disk().faults().failFlushes(rate(random));
+    FaultOutcome failFlushes(long nanos, RandomSource random) {
+        if (!machines.budget().allowsFailedFlush(server)) {
+            return FaultOutcome.OVER_BUDGET;
         }
+        return begin(FaultKind.FLUSH_ERROR, nanos, random, () -> disk().faults().failFlushes(rate(random)));
     }
 
-    void fill(long nanos, RandomSource random) {
+    FaultOutcome fill(long nanos, RandomSource random) {
         int free = random.nextInt(1 + random.nextInt(MAX_FREE_BYTES));
-        if (begin(FaultKind.FULL_DISK, nanos, random)) {
-            disk().setCapacity(disk().usedBytes() + free);
-        }
+        return begin(FaultKind.FULL_DISK, nanos, random, () -> disk().setCapacity(disk().usedBytes() + free));
     }
 
     private static int rate(RandomSource random) {
@@ -81,9 +76,9 @@ final class ServerDiskFaults {
     }
 
     /** Starts an error, unless there is one. */
-    private boolean begin(FaultKind kind, long nanos, RandomSource random) {
+    private FaultOutcome begin(FaultKind kind, long nanos, RandomSource random, Runnable breakDisk) {
         if (error != null) {
-            return false;
+            return FaultOutcome.skipped("the disk already has an error");
         }
         Predicate<String> where = place(random);
         DiskFaults faults = disk().faults().where(where).atMost(1 + random.nextInt(MAX_ERRORS));
@@ -93,7 +88,8 @@ final class ServerDiskFaults {
         });
         int looks = (int) (nanos / FaultSite.MILLI / LOOK_EVERY_MS) + 1;
         look(random, error, looks);
-        return true;
+        breakDisk.run();
+        return error;
     }
 
     /** The affected files of a log directory: all, only the logs, or all others. */

@@ -70,7 +70,8 @@ public final class LiveRun implements NodeProgram {
         private WorkloadPlan draw() {
             WorkloadPlan work = draw("work");
             // Without acknowledgements, no loss could be detected.
-            for (int i = 2; work.clients(ProducerPlan.class).stream().allMatch(producer -> producer.settings().acks() == 0); i++) {
+            for (int i = 2; work.clients(ProducerPlan.class).stream()
+                    .allMatch(producer -> producer.settings().acks() == 0); i++) {
                 work = draw("work " + i);
             }
             work = work.plus(new TransactionDraw(new SeededRandom(seed).fork("transactions"), nanos, prefix)

@@ -55,8 +55,10 @@ public final class EventRate {
     /** Observes a world until its end. */
     public EventRate(SimWorld world, WorkloadPlan work) {
         this.world = world;
-        double actions = work.clients(ClusterPlan.class).stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
-        double retries = work.clients(MemberPlan.class).stream().mapToDouble(plan -> SECOND / plan.client().minBackoffNanos()).sum();
+        double actions =
+                work.clients(ClusterPlan.class).stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
+        double retries = work.clients(MemberPlan.class).stream()
+                .mapToDouble(plan -> SECOND / plan.client().minBackoffNanos()).sum();
         for (ProducerPlan producer : work.clients(ProducerPlan.class)) {
             retries += producer.settings().maxInFlight() * SECOND / producer.settings().retryBackoffNanos();
         }

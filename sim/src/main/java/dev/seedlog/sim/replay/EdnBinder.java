@@ -152,8 +152,9 @@ final class EdnBinder {
     }
 
     private Object component(EdnNode node, RecordComponent component, @Nullable Object defaults) {
-        Object value = EdnNames.isDuration(component) ? parsed(node, "a duration such as \"12s\"", Durations::parseNanos)
-                : value(node, component.getGenericType(), defaults);
+        Object value =
+                EdnNames.isDuration(component) ? parsed(node, "a duration such as \"12s\"", Durations::parseNanos)
+                        : value(node, component.getGenericType(), defaults);
         int min = POSITIVE.contains(component.getName()) ? 1 : 0;
         if (value instanceof Number number && !(value instanceof Short) && number.longValue() < min) {
             throw node.error("expected " + (min == 0 ? "0 or more" : "more than 0") + ", not " + node);

@@ -1,10 +1,10 @@
 package dev.seedlog.sim.replay;
 
-import us.bpsm.edn.Keyword;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import us.bpsm.edn.Keyword;
 import us.bpsm.edn.printer.Printers;
 
 /**

@@ -27,7 +27,7 @@ public final class OpenSeeds {
             "denied-wrongly", "fenced-wrongly", "group-rejected", "harness-failed", "hot-loop", "login-rejected",
             "memory-exceeded", "memory-leaked", "never-ends", "no-progress", "out-of-memory", "over-budget",
             "quota-exceeded", "rejected", "repeated-elections", "throttled-too-long", "transaction-rejected");
-    private static final Pattern FILE_NAME = Pattern.compile("seed-(-?[0-9]{1,18})(\\.shrunk)?\\.edn");
+    private static final Pattern FILE_NAME = Pattern.compile("seed-(-?[0-9]{1,18})(\\.shrunk(-[0-9]+)?)?\\.edn");
 
     private final Map<Long, OpenPlan> plans;
 

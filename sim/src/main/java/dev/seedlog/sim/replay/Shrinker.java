@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Makes a failing plan smaller, as long as its run has a violation of the same kind as the first one. It removes time,
+ * Makes a failing plan smaller, as long as its run has a violation with the same {@link Cause} as the first one. It removes time,
  * faults and clients, and then tries {@link SimplerPlans}.
  *
  * <p>Each change shifts all later timing, so a candidate can pass by chance. When no candidate fails any more, each is
@@ -41,6 +41,7 @@ public final class Shrinker {
     private final Function<Plan, SeedResult> simulator;
     private final Observer observer;
     private final String kind;
+    private final String cause;
     private final Set<Plan> tried = new HashSet<>();
     private Run best;
     private int noiseSeeds;
@@ -57,6 +58,7 @@ public final class Shrinker {
     public Shrinker(Run failed, Function<Plan, SeedResult> simulator, Observer observer) {
         this.kind = failed.firstViolation()
                 .orElseThrow(() -> new IllegalArgumentException("a run without a violation cannot be shrunk"));
+        this.cause = Cause.of(failed.result().violations().get(0));
         this.best = failed;
         this.simulator = simulator;
         this.observer = observer;
@@ -153,9 +155,10 @@ public final class Shrinker {
         }
         runs++;
         Run run = new Run(candidate, simulator.apply(candidate));
-        if (run.shows(kind)) {
+        boolean fails = run.result().violations().stream().map(Cause::of).anyMatch(cause::equals);
+        if (fails) {
             best = run.withFirst(kind);
         }
-        return run.shows(kind);
+        return fails;
     }
 }

@@ -4,6 +4,7 @@ import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.report.MissedFault;
 import dev.seedlog.sim.report.Report;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -28,7 +29,9 @@ public final class Story {
         to.println(plan.faults().isEmpty() ? "  no faults; the clients stop at " + end(plan)
                 : "  faults, which end at " + end(plan) + ":");
         plan.faults().stream().sorted(Comparator.comparingInt(Story::beginMs))
-                .forEach(fault -> to.println("    " + fault));
+                .forEach(fault -> to.println("    " + run.result().missedFaults().stream()
+                        .filter(missed -> missed.fault() == fault).map(MissedFault::toString).findFirst()
+                        .orElse(fault.toString())));
         Report.print(to, run.result().violations(), run.result().timelines());
     }
 

@@ -17,7 +17,11 @@ public final class ReportJson {
     public static String of(SeedResult result, String settings) {
         JsonObject object = new JsonObject().put("seed", result.seed()).put("verdict", result.verdict().word())
                 .put("nanos", result.virtualNanos()).put("events", result.events()).put("hash", result.trace().hex())
-                .put("settings", settings);
+                .put("settings", settings).put(
+                        "missedFaults", result
+                                .missedFaults().stream().map(missed -> new JsonObject()
+                                        .put("fault", missed.fault().toString()).put("reason", missed.reason()))
+                                .toList());
         return line(object, result.violations(), result.timelines());
     }
 

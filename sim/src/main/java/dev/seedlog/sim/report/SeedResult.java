@@ -10,17 +10,17 @@ import java.util.List;
  * @param virtualNanos the virtual time at the end
  * @param events the number of events
  * @param trace the hash of the trace
- * @param totals the counts
+ * @param coverage the counts, and the faults without an effect
  * @param violations the violations
  * @param timelines the events that explain them
  */
-public record SeedResult(long seed, Verdict verdict, long virtualNanos, long events, TraceMark trace, Totals totals,
-        List<Violation> violations, List<Excerpt> timelines) {
+public record SeedResult(long seed, Verdict verdict, long virtualNanos, long events, TraceMark trace,
+        Coverage coverage, List<Violation> violations, List<Excerpt> timelines) {
 
     /** A result without a timeline. */
     public SeedResult(long seed, Verdict verdict, long virtualNanos, long events, TraceMark trace, Totals totals,
             List<Violation> violations) {
-        this(seed, verdict, virtualNanos, events, trace, totals, violations, List.of());
+        this(seed, verdict, virtualNanos, events, trace, new Coverage(totals, List.of()), violations, List.of());
     }
 
     /**
@@ -32,8 +32,27 @@ public record SeedResult(long seed, Verdict verdict, long virtualNanos, long eve
     public record TraceMark(String hex, long[] checkpoints) {
     }
 
+    /**
+     * The parts of its plan that a run has exercised.
+     *
+     * @param totals the counts
+     * @param missedFaults the faults that were skipped or hit nothing, in the order of the plan
+     */
+    public record Coverage(Totals totals, List<MissedFault> missedFaults) {
+    }
+
+    /** The counts. */
+    public Totals totals() {
+        return coverage.totals();
+    }
+
+    /** The faults that were skipped or hit nothing. */
+    public List<MissedFault> missedFaults() {
+        return coverage.missedFaults();
+    }
+
     /** This result with another verdict. */
     public SeedResult judged(Verdict other, List<Violation> why) {
-        return new SeedResult(seed, other, virtualNanos, events, trace, totals, List.copyOf(why), timelines);
+        return new SeedResult(seed, other, virtualNanos, events, trace, coverage, List.copyOf(why), timelines);
     }
 }

@@ -1,5 +1,6 @@
 package dev.seedlog.sim.run;
 
+import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.StackTraces;
@@ -44,7 +45,13 @@ public final class RunGuard {
 
     /** Runs a plan with the usual limit, while no other run is in progress. */
     public static SeedResult runAlone(Plan plan) {
-        return new RunGuard(1, MAX_CPU_TIME).run(plan.noiseSeed(), () -> SeedRun.run(plan));
+        return runAlone(plan, RunOptions.USUAL);
+    }
+
+    /** Runs a plan with options and the usual limit, while no other run is in progress. */
+    public static SeedResult runAlone(Plan plan, RunOptions options) {
+        return new RunGuard(1, MAX_CPU_TIME).run(plan.noiseSeed(),
+                () -> SeedRun.run(plan, new SeedlogNodes(), options));
     }
 
     /**

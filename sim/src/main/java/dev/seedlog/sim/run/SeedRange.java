@@ -82,6 +82,10 @@ public final class SeedRange {
                     long seed = next++;
                     running.add(pool.submit(() -> guard.run(seed, () -> runOne(seed, run))));
                 }
+                if (running.isEmpty()) {
+                    // The time ended between the two checks.
+                    return;
+                }
                 SeedResult result = running.poll().get();
                 take(result);
                 results.accept(result);

@@ -229,8 +229,8 @@ public final class SeedRun {
         requireNonNull(history).accept(recorder.ops());
         addTotals();
         return new SeedResult(plan.noiseSeed(), verdict, world.nowNanos(), world.events(),
-                new SeedResult.TraceMark(world.trace().hex(), world.trace().checkpoints()), totals, violations,
-                timeline.explain(violations));
+                new SeedResult.TraceMark(world.trace().hex(), world.trace().checkpoints()),
+                new SeedResult.Coverage(totals, faults.missed()), violations, timeline.explain(violations));
     }
 
     private void addTotals() {

@@ -96,7 +96,8 @@ final class Story {
 
     /** A workload for a client that knows these brokers and topics. */
     Workload workload(List<HostPort> bootstrap, List<TopicPlan> known) {
-        Workload workload = new Workload(bootstrap, new WorkloadPlan(known, List.of()), recorder(), CodecInstances.pureJava());
+        Workload workload =
+                new Workload(bootstrap, new WorkloadPlan(known, List.of()), recorder(), CodecInstances.pureJava());
         workloads.add(workload);
         return workload;
     }

@@ -29,7 +29,8 @@ class ConvergenceCheckTest {
     private final SimulatedCluster cluster =
             SeedlogCluster.simulated(1).config("auto.create.topics.enable", "false").build();
     private final Workload workload = new Workload(cluster.brokerAddresses(), new WorkloadPlan(
-            List.of(new TopicPlan("orders", 1, Map.of(), TopicPlan.Kind.TRANSACTIONAL)), List.of()), cluster.oracle().recorder(), CodecInstances.pureJava());
+            List.of(new TopicPlan("orders", 1, Map.of(), TopicPlan.Kind.TRANSACTIONAL)), List.of()),
+            cluster.oracle().recorder(), CodecInstances.pureJava());
     private long pausedAtNanos;
 
     /** Clients whose first auditor never reaches the end of a partition, as behind an open transaction. */

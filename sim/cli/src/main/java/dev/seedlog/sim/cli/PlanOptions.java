@@ -4,17 +4,11 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.replay.JavaScenario;
-import dev.seedlog.sim.replay.PlanFile;
-import dev.seedlog.sim.replay.PlanSize;
 import dev.seedlog.sim.replay.Run;
-import dev.seedlog.sim.replay.Shrinker;
-import dev.seedlog.sim.replay.Story;
 import dev.seedlog.sim.report.SeedResult;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.lang.model.SourceVersion;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +40,6 @@ final class PlanOptions {
 
     @Mixin
     private final TimelineOption page = new TimelineOption();
-
-    private @Nullable Run saved;
 
     /** Whether one of the options is given. Each needs a single run. */
     boolean isGiven() {
@@ -81,13 +73,15 @@ final class PlanOptions {
      */
     void apply(Run run, Function<Plan, SeedResult> simulator, String name) {
         Run kept = run;
+        SavedPlan named = planFile == null ? null : SavedPlan.named(spec.commandLine(), planFile);
         if (shrink && run.firstViolation().isEmpty()) {
             spec.commandLine().getErr().println("There is nothing to shrink: the run has no violation.");
         } else if (shrink) {
-            kept = shrink(run, simulator, planFile != null ? planFile : Path.of(name + ".shrunk.edn"));
+            SavedPlan file = named != null ? named : SavedPlan.create(spec.commandLine(), Path.of(""), name);
+            kept = file.shrink(run, simulator, Long.MAX_VALUE);
         }
-        if (planFile != null) {
-            save(kept, planFile);
+        if (named != null) {
+            named.write(kept);
         }
         if (javaFile != null) {
             try {
@@ -98,42 +92,6 @@ final class PlanOptions {
         }
         Run shown = kept;
         page.write(() -> RunRecording.pageOf(shown == run ? name : name + ", shrunk", shown));
-    }
-
-    private Run shrink(Run failed, Function<Plan, SeedResult> simulator, Path file) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("shrinking " + PlanSize.of(failed.plan()) + " into " + file);
-        err.flush();
-        int faults = failed.plan().faults().size();
-        AtomicReference<ProgressLine.Status> status = new AtomicReference<>(new ProgressLine.Status(0, ""));
-        Shrinker shrinker = new Shrinker(failed, simulator, (best, runs) -> {
-            save(best, file);
-            PlanSize size = PlanSize.of(best.plan());
-            // The number of runs is not known in advance, so the bar shows the faults that are gone.
-            status.set(new ProgressLine.Status(1 - size.faults() / (faults + 1.0), runs + " runs: " + size));
-            return true;
-        });
-        Run shrunk;
-        try (ProgressLine progress = ProgressLine.start(err, status::get)) {
-            shrunk = shrinker.shrink();
-        }
-        save(shrunk, file);
-        err.println("shrunk in " + shrinker.runs() + " runs to " + PlanSize.of(shrunk.plan()) + ":");
-        Story.print(err, shrunk);
-        err.println("  to run it again: bin/seedlog replay " + file);
-        err.flush();
-        return shrunk;
-    }
-
-    private void save(Run run, Path file) {
-        try {
-            if (run != saved) {
-                PlanFile.of(run).write(file);
-                saved = run;
-            }
-        } catch (IOException e) {
-            throw usage(file + " cannot be written (" + e + ")");
-        }
     }
 
     private static String className(Path file) {

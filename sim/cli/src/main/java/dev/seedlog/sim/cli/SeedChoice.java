@@ -17,7 +17,7 @@ record SeedChoice(long first, long last, @Nullable Duration limit) {
         if (seed != null && seeds != null || seed == null && seeds == null && duration == null) {
             throw new IllegalArgumentException("give either --seed N or --seeds A..B, or --for a time");
         }
-        Duration limit = duration == null ? null : duration(duration);
+        Duration limit = duration == null ? null : duration("--for", duration);
         if (seeds != null) {
             return range(seeds, limit);
         }
@@ -56,7 +56,7 @@ record SeedChoice(long first, long last, @Nullable Duration limit) {
         }
     }
 
-    private static Duration duration(String text) {
+    static Duration duration(String option, String text) {
         try {
             long count = Long.parseLong(text.substring(0, Math.max(0, text.length() - 1)));
             Duration duration = switch (text.charAt(text.length() - 1)) {
@@ -71,7 +71,7 @@ record SeedChoice(long first, long last, @Nullable Duration limit) {
         } catch (NumberFormatException | ArithmeticException | StringIndexOutOfBoundsException e) {
             // The error is reported below.
         }
-        throw new IllegalArgumentException("--for '" + text + "' is not a time such as 30s, 5m or 2h");
+        throw new IllegalArgumentException(option + " '" + text + "' is not a time such as 30s, 5m or 2h");
     }
 
     /** The finished part of the seeds or of the time, whichever is larger. */

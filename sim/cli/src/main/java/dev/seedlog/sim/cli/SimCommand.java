@@ -6,8 +6,10 @@ import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.cli.Launcher;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.replay.BadPlanException;
@@ -19,13 +21,16 @@ import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.RunGuard;
+import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.run.SeedRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,6 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,7 +58,8 @@ import picocli.CommandLine.Spec;
                     + " record is lost and that the cluster serves again.",
             "",
             "Each seed prints one line: seed, verdict, virtual time, events, and the hash of everything that"
-                    + " happened. The same seed gives the same hash."},
+                    + " happened. The same seed gives the same hash. A range ends with its verdict, the bad seeds of"
+                    + " each cause, and the next command."},
         footer = {"A violation is printed as a line with names and counts. Below it stands the timeline of that"
                 + " partition, group or metadata quorum: leaders, ISR, restarts, truncations and faults, in virtual"
                 + " time. For the nodes' logs of one seed, set SEEDLOG_LOG_LEVEL to info or debug.",
@@ -62,10 +69,10 @@ import picocli.CommandLine.Spec;
 @Examples({"seedlog sim --seeds 1..20", "seedlog sim --seed 2 --timeline run.html"})
 final class SimCommand implements Callable<Integer> {
 
-    private static final int MAX_TOLD = 10;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final @Nullable LongFunction<SeedResult> runner;
+    private final Function<Plan, SeedResult> simulator;
 
     @Spec
     @LateInit
@@ -78,8 +85,21 @@ final class SimCommand implements Callable<Integer> {
     private @Nullable String seeds;
 
     @Option(names = "--for", paramLabel = "TIME",
-            description = "Runs seeds for this long, such as 30s, 5m or 2h, from --seed on or from a random one.")
+            description = "Runs seeds for this long, such as 30s, 5m or 2h, from --seed on or from a random one."
+                    + " Prints only bad seeds, and saves and shrinks the first one of each cause.")
     private @Nullable String duration;
+
+    @Option(names = "--shrink-for", paramLabel = "TIME",
+            description = "The limit for shrinking each cause, with --for (default: 2m).")
+    private String shrinkFor = "2m";
+
+    @Option(names = "--save-in", paramLabel = "FOLDER",
+            description = "The folder for the plans of --for (default: the current one). No file is overwritten.")
+    private Path saveFolder = Path.of("");
+
+    @Option(names = "--counters", description = "Also prints the speed, and the counts of operations, faults and rare"
+            + " paths. With --seed, it names each fault that was skipped or hit nothing.")
+    private boolean counters;
 
     @Option(names = {"-j", "--jobs"}, paramLabel = "J", defaultValue = "1",
             description = "The number of seeds that run at a time (default: ${DEFAULT-VALUE}).")
@@ -124,6 +144,12 @@ final class SimCommand implements Callable<Integer> {
     private @Nullable Path openFolder;
 
     private OpenSeeds open = OpenSeeds.NONE;
+    @LateInit
+    private Duration shrinkLimit;
+    @LateInit
+    private Failures failures;
+    @LateInit
+    private RunProgress firstRun;
 
     @Mixin
     private final PlanOptions plans = new PlanOptions();
@@ -134,13 +160,22 @@ final class SimCommand implements Callable<Integer> {
 
     /** Creates the command with another runner, for tests; null for the normal one. */
     SimCommand(@Nullable LongFunction<SeedResult> runner) {
+        this(runner, RunGuard::runAlone);
+    }
+
+    /** Also replaces the simulator that shrinks. */
+    SimCommand(@Nullable LongFunction<SeedResult> runner, Function<Plan, SeedResult> simulator) {
         this.runner = runner;
+        this.simulator = simulator;
     }
 
     @Override
     public Integer call() {
         SeedChoice choice = choice();
-        RunOptions options = new RunOptions(without(), null);
+        failures = new Failures(spec.commandLine(), duration == null || json ? null : saveFolder,
+                withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds));
+        firstRun = new RunProgress(SwarmDraw.draw(choice.first()));
+        RunOptions options = new RunOptions(without(), null).observedBy(choice.single() ? firstRun : RunObserver.NONE);
         if (openFolder != null) {
             open = readOpenSeeds(openFolder);
         }
@@ -219,38 +254,59 @@ final class SimCommand implements Callable<Integer> {
             all.stopAtFirstBad();
         }
         List<SeedResult> first = new ArrayList<>();
+        RunTable table = new RunTable(out, "seed " + (choice.limit() == null ? choice.last() : choice.first()));
         runWithProgress(choice, all, one -> open.judge(run.apply(one)), result -> {
-            out.println(json ? ReportJson.of(result, settings(result)) : line(result));
-            out.flush();
             if (twice) {
                 first.add(result);
             }
-            if (result.verdict() == Verdict.SKIPPED) {
-                err.println(open.reason(result.seed()));
-            }
-            if (!json && result.verdict().isFailure() && all.bad().size() <= MAX_TOLD && !plans.shrinks()) {
-                explain(err, result);
-            }
-            if (plans.isGiven()) {
-                plans.apply(new Run(SwarmDraw.draw(result.seed()).without(without()), result), RunGuard::runAlone,
-                        "seed-" + result.seed());
-            }
+            print(choice, table, runOf(result));
         });
         int status = all.exitStatus();
         if (twice) {
             status = Math.max(status, runAgain(choice, run, first));
         }
-        if (!choice.single() && !json) {
-            sumUp(out, all, (System.nanoTime() - begin) / NANOS_PER_SECOND);
-        }
+        double wallSeconds = (System.nanoTime() - begin) / NANOS_PER_SECOND;
+        failures.shrink(simulator, shrinkLimit);
         List<String> untried = requireCoverage ? untried(all.totals()) : List.of();
         if (!untried.isEmpty()) {
             err.println("never tried in all of these seeds: " + String.join(", ", untried));
             status = Math.max(status, ExitStatus.VIOLATION);
         }
+        if (!json) {
+            sumUp(choice, all, untried.isEmpty(), wallSeconds);
+        }
         out.flush();
         err.flush();
         return status;
+    }
+
+    private Run runOf(SeedResult result) {
+        return new Run(SwarmDraw.draw(result.seed()).without(without()), result);
+    }
+
+    private void print(SeedChoice choice, RunTable table, Run run) {
+        PrintWriter out = spec.commandLine().getOut();
+        SeedResult result = run.result();
+        if (json) {
+            out.println(ReportJson.of(result, run.plan().summary()));
+        } else if (choice.limit() == null || result.verdict() != Verdict.OK) {
+            table.print("seed " + result.seed(), result);
+        }
+        if (!json && choice.single() && !result.missedFaults().isEmpty()) {
+            if (counters) {
+                table.printMissedFaults(run);
+            } else {
+                out.println(RunTable.countMissedFaults(run) + "; --counters names them");
+            }
+        }
+        out.flush();
+        if (result.verdict() == Verdict.SKIPPED) {
+            spec.commandLine().getErr().println(open.reason(result.seed()));
+        }
+        if (!json && result.verdict().isFailure() && !plans.shrinks()) {
+            failures.add(run);
+        }
+        plans.apply(run, simulator, "seed-" + result.seed());
     }
 
     /** The kinds of faults and the expected rare paths that never occurred. With --without, no path is expected. */
@@ -263,11 +319,15 @@ final class SimCommand implements Callable<Integer> {
         return untried;
     }
 
-    /** Runs the seeds. A single one has no progress line. */
+    /** Runs the seeds. The progress line of a single one ends with its run, because shrinking has its own. */
     private void runWithProgress(SeedChoice choice, SeedRange range, LongFunction<SeedResult> run,
             Consumer<SeedResult> print) {
         if (choice.single()) {
-            range.run(run, print);
+            List<SeedResult> results = new ArrayList<>();
+            try (ProgressLine progress = ProgressLine.start(spec.commandLine().getErr(), firstRun::status)) {
+                range.run(run, results::add);
+            }
+            results.forEach(print);
             return;
         }
         long beganNanos = System.nanoTime();
@@ -291,34 +351,32 @@ final class SimCommand implements Callable<Integer> {
                 seed -> SeedRange.compared(first.get((int) (seed - choice.first())), run.apply(seed));
         runWithProgress(same, again, compare, result -> {
             if (result.verdict() == Verdict.NONDETERMINISTIC) {
-                explain(spec.commandLine().getErr(), result);
+                failures.add(runOf(result));
             }
         });
         return again.exitStatus();
     }
 
-    private static String line(SeedResult result) {
-        return "seed " + result.seed() + " " + Report.outcome(result);
+    private void sumUp(SeedChoice choice, SeedRange all, boolean isCovered, double wallSeconds) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (counters) {
+            printCounters(out, all);
+        }
+        if (choice.single()) {
+            failures.print(spec.commandLine().getErr());
+            return;
+        }
+        long bad = failures.seeds();
+        out.printf(Locale.ROOT, "%n%s: %d seeds (%d..%d), %d of them bad, in %.1f s%n",
+                bad > 0 ? "FAILED" : isCovered ? "OK" : "FAILED for lack of coverage", all.seeds(), choice.first(),
+                choice.first() + all.seeds() - 1, bad, wallSeconds);
+        failures.print(out);
+        if (bad == 0 && choice.limit() == null) {
+            out.println("  next: " + Launcher.command() + " sim --for 5m");
+        }
     }
 
-    private static String settings(SeedResult result) {
-        return SwarmDraw.draw(result.seed()).summary();
-    }
-
-    private void explain(PrintWriter err, SeedResult result) {
-        err.println("seed " + result.seed() + " " + result.verdict().word() + ":");
-        err.println("  settings: " + settings(result));
-        Report.print(err, result.violations(), result.timelines());
-        err.println("  to run it again: bin/seedlog sim --seed " + result.seed()
-                + (withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds))
-                + (result.verdict() == Verdict.NONDETERMINISTIC ? " (twice)" : " (with --shrink for a short story)"));
-        err.flush();
-    }
-
-    private static void sumUp(PrintWriter out, SeedRange all, double wallSeconds) {
-        out.println();
-        out.println(all.seeds() + " seeds, " + all.bad().size() + " of them bad; "
-                + String.format(Locale.ROOT, "%.1f s, %.1f seeds a second", wallSeconds, all.seeds() / wallSeconds));
+    private static void printCounters(PrintWriter out, SeedRange all) {
         out.println("medians: " + Report.seconds(all.medianVirtualNanos()) + " of virtual time, "
                 + all.medianOperations() + " client operations, " + all.medianFaults()
                 + " faults that hit something, " + all.medianEvents() + " events");
@@ -340,6 +398,7 @@ final class SimCommand implements Callable<Integer> {
         SeedChoice choice;
         try {
             choice = SeedChoice.of(seed, seeds, duration);
+            shrinkLimit = SeedChoice.duration("--shrink-for", shrinkFor);
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }
@@ -357,6 +416,10 @@ final class SimCommand implements Callable<Integer> {
         }
         if (!choice.single() && plans.isGiven()) {
             throw usage("--plan, --shrink, --java and --timeline need --seed");
+        }
+        if (duration != null && !json && !(Files.isDirectory(saveFolder) && Files.isWritable(saveFolder))) {
+            throw usage(
+                    "failing plans cannot be saved in " + saveFolder.toAbsolutePath() + "; give --save-in a folder");
         }
         plans.validate();
         if (traceFile != null && comparedFile != null) {

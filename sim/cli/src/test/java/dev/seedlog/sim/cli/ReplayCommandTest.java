@@ -2,6 +2,7 @@ package dev.seedlog.sim.cli;
 
 import static dev.seedlog.sim.replay.ScriptedRuns.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.SeedlogCommand;
@@ -9,13 +10,15 @@ import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.run.RunOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.function.Function;
+import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,9 +27,9 @@ import picocli.CommandLine;
 /** The output, the files and the exit status of {@code seedlog replay}, and of the options that write plans. */
 class ReplayCommandTest {
 
-    private static final Function<Plan, SeedResult> PASSES = plan -> result(plan);
-    private static final Function<Plan, SeedResult> LOSES_WITH_A_FAULT =
-            plan -> plan.faults().isEmpty() ? result(plan) : result(plan, "lost-write");
+    private static final BiFunction<Plan, RunOptions, SeedResult> PASSES = (plan, options) -> result(plan);
+    private static final BiFunction<Plan, RunOptions, SeedResult> LOSES_WITH_A_FAULT =
+            (plan, options) -> plan.faults().isEmpty() ? result(plan) : result(plan, "lost-write");
 
     private final StringWriter printed = new StringWriter();
     @TempDir
@@ -95,5 +98,36 @@ class ReplayCommandTest {
         assertPrinted("run.html: it cannot be written");
         assertEquals(2, execute(new SimCommand(), "--seeds", "1..2", "--shrink"));
         assertPrinted("--plan, --shrink, --java and --timeline need --seed");
+    }
+
+    @Test
+    void aSkippedFaultIsNamedAndTheRunIsRecorded() throws IOException {
+        Files.writeString(plan, "{:faults [\"lost-disk node 1 at 2s for 1s\"] :topology {:nodes {:members [{}]}}}");
+
+        assertEquals(0, execute(new ReplayCommand(), plan));
+        assertPrinted("1 of 1 fault missed:\n  lost-disk node 1 at 2 s for 1 s (skipped: the fault budget");
+
+        printed.getBuffer().setLength(0);
+        assertEquals(0, execute(new ReplayCommand(), plan, "--json", "--history", dir.resolve("history"), "--trace",
+                dir.resolve("trace")));
+        assertEquals(1, printed.toString().lines().count());
+        assertPrinted("\"missedFaults\":[{\"fault\":\"lost-disk node 1");
+        assertTrue(Files.readString(dir.resolve("history")).contains(":send"));
+        assertTrue(Files.readAllLines(dir.resolve("trace")).size() > 2);
+    }
+
+    @Test
+    void aSearchShrinksOneSeedOfEachCauseAndOverwritesNoFile() throws IOException {
+        Path earlier = Files.writeString(dir.resolve("seed-1.shrunk.edn"), "mine");
+        SimCommand search = new SimCommand(seed -> result(SwarmDraw.draw(seed), seed == 2 ? "hot-loop" : "lost-write"),
+                any -> result(any, "hot-loop", "lost-write"));
+
+        assertEquals(1, execute(search, "--seeds", "1..3", "--for", "1h", "--save-in", dir));
+
+        assertPrinted("lost-write: seeds 1, 3\n  next: seedlog replay " + dir.resolve("seed-1.shrunk-2.edn"));
+        assertEquals("mine", Files.readString(earlier));
+        assertEquals(List.of(), PlanFile.read(dir.resolve("seed-1.shrunk-2.edn")).faults());
+        assertEquals("hot-loop", PlanFile.read(dir.resolve("seed-2.shrunk.edn")).violation());
+        assertFalse(Files.exists(dir.resolve("seed-3.shrunk.edn")));
     }
 }

@@ -84,9 +84,12 @@ class SimCommandTest {
     }
 
     @Test
-    void aSeedIsOneLine() {
+    void aSeedIsOneRowWithLabels() {
         assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seed", "7"));
-        assertEquals("seed 7 ok 61.500s 1234 00000000000000ab\n", out.toString());
+        assertEquals("""
+                run     verdict   virtual time    events  hash of the events
+                seed 7  ok             61.500s      1234  00000000000000ab
+                """, out.toString());
         assertEquals("", err.toString());
     }
 
@@ -95,7 +98,7 @@ class SimCommandTest {
         assertEquals(1, execute(seed -> result(seed, Verdict.VIOLATED), "--seed", "7"));
         assertTrue(err.toString().contains("lost-write at 2.500s: offset 3 is lost"), err.toString());
         assertTrue(err.toString().contains("send 1:3"), err.toString());
-        assertTrue(err.toString().contains("bin/seedlog sim --seed 7"), err.toString());
+        assertTrue(err.toString().contains("seedlog sim --seed 7"), err.toString());
     }
 
     @Test
@@ -106,7 +109,7 @@ class SimCommandTest {
         assertEquals(3, lines.size(), out.toString());
         assertEquals("{\"seed\":2,\"verdict\":\"violated\",\"nanos\":61500000000,\"events\":1234,"
                 + "\"hash\":\"00000000000000ab\",\"settings\":\"" + SwarmDraw.draw(2).summary()
-                + "\",\"violations\":[{\"kind\":\"lost-write\",\"subject\":\"\","
+                + "\",\"missedFaults\":[],\"violations\":[{\"kind\":\"lost-write\",\"subject\":\"\","
                 + "\"what\":\"offset 3 is lost\",\"nanos\":2500000000,\"operations\":[\"send 1:3\"]}],"
                 + "\"timelines\":[]}", lines.get(1));
         assertEquals("", err.toString());
@@ -129,8 +132,19 @@ class SimCommandTest {
         for (int i = 0; i < 5; i++) {
             assertTrue(seeds.get(i).startsWith("seed " + (i + 1) + " "), seeds.get(i));
         }
-        assertTrue(out.toString().contains("5 seeds, 2 of them bad"), out.toString());
-        assertTrue(out.toString().contains("medians: 61.500s of virtual time"), out.toString());
+        assertTrue(out.toString().contains("FAILED: 5 seeds (1..5), 2 of them bad"), out.toString());
+        assertTrue(out.toString().endsWith("lost-write: seeds 3, 4\n  next: seedlog sim --seed 3 --shrink\n"),
+                out.toString());
+        assertEquals(10, out.toString().lines().count(), out.toString());
+    }
+
+    @Test
+    void exceptionsOfDifferentLinesAreDifferentCauses() {
+        execute(seed -> result(seed, Verdict.OK).judged(Verdict.VIOLATED, List.of(new Violation("node-failed", "", 0,
+                List.of("at dev.seedlog.base.Invariant.check(Invariant.java:9)",
+                        "at dev.seedlog.log.Log.roll(Log.java:" + seed % 2 + ")")))),
+                "--seeds", "1..3");
+        assertTrue(out.toString().contains("node-failed at Log.java:1: seeds 1, 3\n"), out.toString());
     }
 
     @Test
@@ -143,7 +157,8 @@ class SimCommandTest {
 
     @Test
     void coverageIncludesTheExpectedRarePaths() {
-        assertEquals(1, execute(seed -> result(seed, Verdict.OK), "--seeds", "2000..2099", "--require-coverage"));
+        assertEquals(1,
+                execute(seed -> result(seed, Verdict.OK), "--seeds", "2000..2099", "--counters", "--require-coverage"));
         assertTrue(err.toString().contains("log.producer.duplicate"), err.toString());
         assertTrue(out.toString().contains("rare paths that never ran: log.producer.duplicate"), out.toString());
     }
@@ -153,7 +168,7 @@ class SimCommandTest {
         Path plan = save(open.resolve("seed-2.shrunk.edn"), "hot-loop");
         assertEquals(0, execute(seed -> seed == 2 ? violating(seed, "hot-loop") : result(seed, Verdict.OK), "--seeds",
                 "1..3", "--skip-open", open.toString()));
-        assertTrue(out.toString().contains("seed 2 skipped"), out.toString());
+        assertTrue(out.toString().contains("seed 2  skipped"), out.toString());
         assertEquals("seed 2 is skipped: its hot-loop is a known failure, saved in " + plan + "\n", err.toString());
     }
 
@@ -234,9 +249,7 @@ class SimCommandTest {
             }
             return result(seed, Verdict.OK);
         }, "--for", "1s", "--seed", "41"));
-        List<String> seeds = out.toString().lines().filter(line -> line.startsWith("seed ")).toList();
-        assertTrue(seeds.size() <= 5, seeds.toString());
-        assertTrue(seeds.get(0).startsWith("seed 41 "), seeds.get(0));
+        assertTrue(out.toString().matches("\nOK: [1-5] seeds \\(41\\.\\..*\n"), out.toString());
     }
 
     @Test
@@ -244,7 +257,7 @@ class SimCommandTest {
         assertEquals(0, execute(seed -> result(seed, Verdict.OK), "--seeds", "1000..1099", "--without", "power-cut",
                 "--require-coverage"));
         assertEquals(1, execute(seed -> result(seed, Verdict.VIOLATED), "--seed", "7", "--without", "kill,pause"));
-        assertTrue(err.toString().contains("bin/seedlog sim --seed 7 --without kill,pause"), err.toString());
+        assertTrue(err.toString().contains("seedlog sim --seed 7 --without kill,pause"), err.toString());
     }
 
     @Test

@@ -24,7 +24,8 @@ public final class Derivations {
 
     /** Compares the output with the input, as the last auditor has read them. */
     public void compare(Workload workload, AuditorProgram auditor) {
-        for (TransactionPlan.Pipeline pipeline : workload.plan().clients(TransactionPlan.Pipeline.class).subList(0, 1)) {
+        for (TransactionPlan.Pipeline pipeline : workload.plan().clients(TransactionPlan.Pipeline.class).subList(0,
+                1)) {
             Map<Long, Integer> outputs = new TreeMap<>();
             content(auditor, pipeline.input()).forEach((value, count) -> outputs.put(value, 0));
             content(auditor, pipeline.output()).forEach((value, count) -> outputs

@@ -1,0 +1,33 @@
+package dev.seedlog.sim.cli;
+
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.report.Report;
+import dev.seedlog.sim.run.RunObserver;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.SimWorld;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the virtual time of a single run, for its progress line. */
+final class RunProgress implements RunObserver {
+
+    private final long durationNanos;
+    private volatile @Nullable SimWorld running;
+
+    RunProgress(Plan plan) {
+        this.durationNanos = plan.settings().durationNanos();
+    }
+
+    @Override
+    public void onStart(SimWorld world, ServerCluster cluster, Recorder recorder) {
+        running = world;
+    }
+
+    /** Reads the clock of the run without a lock, because a stale value only delays the line. */
+    ProgressLine.Status status() {
+        SimWorld world = running;
+        long nowNanos = world == null ? 0 : world.nowNanos();
+        return new ProgressLine.Status(nowNanos / (durationNanos + 1.0), Report.seconds(nowNanos) + " of virtual time, "
+                + (nowNanos < durationNanos ? "with faults" : "recovery and checks"));
+    }
+}
