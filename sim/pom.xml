@@ -27,8 +27,10 @@
       <artifactId>seedlog-net-real</artifactId>
     </dependency>
     <dependency>
+      <!-- The logging provider, to debug a test. -->
       <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-cli</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.seedlog</groupId>

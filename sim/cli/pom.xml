@@ -16,6 +16,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-sim</artifactId>
     </dependency>
     <dependency>

@@ -4,6 +4,7 @@ import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.CoordinatorMachine;
@@ -236,9 +237,8 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
 
     private void noteLoaded(PartitionLog loaded) {
         if (loaded.logEndOffset() > 0) {
-            LOG.info("Partition {}: coordinator loaded records up to offset {}; log from {} to {}, high watermark {}",
-                    loaded.partition(), load.replayedEndOffset(), loaded.logStartOffset(), loaded.logEndOffset(),
-                    loaded.highWatermark());
+            env.probes().report(LOG, new CoordinatorEvent.CoordinatorLoaded(loaded.partition(),
+                    load.replayedEndOffset(), loaded.extent()));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.CorruptFileException;
@@ -89,8 +90,8 @@ final class LogLoad<T> {
             }
         } catch (BadBatchException | WireFormatException | UnsupportedVersionException | CorruptFileException
                 | DiskException | LogDirectoryOffline e) {
-            LOG.error("Partition {}: coordinator unavailable, because the log cannot be read from offset {} on: {}",
-                    log.partition(), position, e.getMessage());
+            log.probes().report(LOG,
+                    new CoordinatorEvent.CoordinatorUnavailable(log.partition(), position, e.getMessage()));
             log.damage().suspect(position, 0);
             buffer.release(this);
             become(LoadState.FAILED);

@@ -1,10 +1,13 @@
 package dev.seedlog.env;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.LoggedEvent;
+import org.slf4j.Logger;
 
 /**
- * Counts rare paths, and reports leaders and high watermarks to the simulator, which compares replicas. A probe that no
- * simulated run hits shows a gap in the simulation.
+ * Counts rare paths, and reports events, leaders and high watermarks to the simulator, which compares replicas. A probe
+ * that no simulated run hits shows a gap in the simulation.
  */
 @FunctionalInterface
 public interface Probes {
@@ -14,6 +17,17 @@ public interface Probes {
 
     /** The rare path {@code id} ran. */
     void hit(String id);
+
+    /** Logs an event with the logger of the caller, and passes it on. */
+    default void report(Logger logger, LoggedEvent event) {
+        event.log(logger);
+        happened(event);
+    }
+
+    /** Passes on an event without logging it. */
+    default void happened(Event event) {
+        // Only the simulator keeps a timeline.
+    }
 
     /** An unexpected exception has failed a request ({@link RequestFailures}). */
     default void requestFailed(Throwable cause) {

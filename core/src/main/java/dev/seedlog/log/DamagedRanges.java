@@ -3,6 +3,7 @@ package dev.seedlog.log;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.DamageMarker;
 import dev.seedlog.log.file.LogFileNames;
@@ -167,8 +168,8 @@ public final class DamagedRanges {
     }
 
     void add(Segment segment, DamagedRange range) {
-        LOGGER.error("Partition {}: cannot read {} in {}; they are fetched again if another replica has them",
-                partition, range, segment.file().path());
+        context.probes().report(LOGGER,
+                new RepairEvent.FoundDamage(partition, range.toString(), segment.file().path()));
         context.probes().hit("log.damage.found");
         segment.damage().add(range);
         lastSuspected = null;
@@ -181,7 +182,7 @@ public final class DamagedRanges {
         for (DamagedRange range : ranges) {
             Segment segment = segmentOf(range);
             if (range.isHole() && segment != null) {
-                LOGGER.warn("Partition {}: no other replica has {}; readers skip them", partition, range);
+                context.probes().report(LOGGER, new RepairEvent.GaveUpRange(partition, range.toString()));
                 segment.damage().remove(range);
                 segment.forgetOffsets();
                 boolean isAtStart = range.startOffset() <= startOffset && segment.sizeBytes() == 0;

@@ -3,6 +3,7 @@ package dev.seedlog.log;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.producer.ProducerReplay;
 import dev.seedlog.log.producer.ProducerStates;
@@ -138,7 +139,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
         log.indexRebuild = null;
         segment.use(indexes);
         indexes.replaceOld();
-        LOGGER.info("Partition {}: rebuilt the indexes of {}", log.partition, segment);
+        log.context.probes().report(LOGGER, new RepairEvent.RebuiltIndexes(log.partition, segment.toString()));
         log.context.probes().hit("log.scrub.indexes-rebuilt");
         requireNonNull(replay).missing().forEach(storage.flushes::keep);
         storage.flushes.onDirectoryChanged();

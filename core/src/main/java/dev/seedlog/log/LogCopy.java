@@ -2,6 +2,7 @@ package dev.seedlog.log;
 
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -293,7 +294,7 @@ public final class LogCopy {
         long start = log.logStartOffset();
         if (copy.logStartOffset() < start) {
             target.highWatermark = Math.max(target.highWatermark, start);
-            copy.deleteRecordsBefore(start);
+            copy.deleteRecordsBefore(start, DeletionCause.START_OF_SOURCE);
         }
         if (durableStart != start && !checkpointing) {
             checkpointing = true;

@@ -4,6 +4,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.TruncationMarker;
@@ -113,8 +114,8 @@ final class LogTruncation {
         // The files of a pending full truncation are still there, and do not belong to the log.
         full = removesAll || full && state == State.LOWERING;
         log.truncations++;
-        LOGGER.info("Partition {}: truncated from offset {} to {}, high watermark {}", log.partition,
-                log.logEndOffset, endOffset, log.highWatermark);
+        log.context.probes().report(LOGGER,
+                new LogEvent.Truncated(log.partition, log.logEndOffset, endOffset, log.highWatermark));
         truncated.onTruncating(endOffset);
         log.logEndOffset = endOffset;
         log.logStartOffset = Math.min(startOffset, endOffset);

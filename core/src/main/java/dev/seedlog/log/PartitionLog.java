@@ -6,6 +6,9 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
+import dev.seedlog.env.event.LogExtent;
 import dev.seedlog.log.LogReader.Purpose;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
@@ -269,12 +272,12 @@ public final class PartitionLog {
      *
      * @return false if the offset is above the high watermark (OFFSET_OUT_OF_RANGE)
      */
-    public boolean deleteRecordsBefore(long offset) {
+    public boolean deleteRecordsBefore(long offset, DeletionCause cause) {
         log.context.health().check();
         if (offset > log.highWatermark) {
             return false;
         }
-        storage.retention.advanceStartTo(offset);
+        storage.retention.deleteBefore(offset, cause);
         return true;
     }
 
@@ -373,6 +376,16 @@ public final class PartitionLog {
     /** The offset where recovery begins after a crash, for the checkpoint. */
     public long recoveryPoint() {
         return log.recoveryPoint;
+    }
+
+    /** The current offsets, for an event. */
+    public LogExtent extent() {
+        return new LogExtent(log.logStartOffset, log.logEndOffset, log.highWatermark);
+    }
+
+    /** The probes of its shard. */
+    public Probes probes() {
+        return log.context.probes();
     }
 
     /** Starts a leader epoch at the log end, before the leader appends anything. */

@@ -7,6 +7,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchScan;
 import dev.seedlog.log.segment.DamagedRange;
@@ -151,8 +152,7 @@ public final class RangeRepair {
     }
 
     private void complete() {
-        LOGGER.warn("Partition {}: repaired {} with the leader's batches; the damaged bytes are set aside in {}",
-                log.partition, range, copyPath);
+        log.context.probes().report(LOGGER, new RepairEvent.RepairedRange(log.partition, range.toString(), copyPath));
         log.context.probes().hit("log.damage.overwritten");
         segment.damage().remove(range);
         log.damage.endOverwrite();

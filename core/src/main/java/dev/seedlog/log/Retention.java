@@ -1,6 +1,7 @@
 package dev.seedlog.log;
 
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogOffsets;
@@ -8,6 +9,8 @@ import dev.seedlog.log.segment.Segment;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes segments by age, size and log start. The log start moves first and is made durable before any file is
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * that a gap after a restored segment is not the log's end.
  */
 final class Retention {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
     private final LogState log;
     private final FlushTracker flushes;
@@ -51,7 +56,7 @@ final class Retention {
             }
             long newStart = log.segments.get(expired).baseOffset();
             if (newStart > log.logStartOffset) {
-                advanceStartTo(newStart);
+                advanceStartTo(newStart, log.search(() -> expiry(newStart)));
             } else {
                 onStartMoved();
             }
@@ -61,15 +66,33 @@ final class Retention {
         return expired;
     }
 
-    /** Advances the log start, if the offset is above it. The segments below it are deleted later. */
-    void advanceStartTo(long offset) {
-        if (offset > log.logStartOffset) {
-            log.logStartOffset = offset;
-            log.context.probes().deleted(log.topicId, log.directory, offset);
-            // Without its checkpoint, only this copy of the start distinguishes deleted segments from vanished ones.
-            flushes.manifest().update();
-            onStartMoved();
+    /** The rule by which the last segment below the new start is deleted. */
+    private LogEvent expiry(long newStart) {
+        int expired = countBelow(newStart);
+        long remainingBytes = log.segments.all().stream().skip(expired).mapToLong(Segment::sizeBytes).sum();
+        LogConfig config = log.config;
+        if (config.retentionMs() < 0 || config.retentionBytes() >= 0 && remainingBytes >= config.retentionBytes()) {
+            return new LogEvent.DeletedBySize(log.partition, log.logStartOffset, newStart - 1, config.retentionBytes(),
+                    remainingBytes);
         }
+        long ageMs = log.context.clock().epochMillis() - log.segments.get(expired - 1).retentionTimestampMs();
+        return new LogEvent.DeletedByAge(log.partition, log.logStartOffset, newStart - 1, config.retentionMs(), ageMs);
+    }
+
+    /** Advances the log start, if the offset is above it. The segments below it are deleted later. */
+    void deleteBefore(long offset, LogEvent.DeletionCause cause) {
+        if (offset > log.logStartOffset) {
+            advanceStartTo(offset, new LogEvent.Deleted(log.partition, log.logStartOffset, offset - 1, cause));
+        }
+    }
+
+    private void advanceStartTo(long offset, LogEvent deletion) {
+        log.logStartOffset = offset;
+        log.context.probes().report(LOG, deletion);
+        log.context.probes().deleted(log.topicId, log.directory, offset);
+        // Without its checkpoint, only this copy of the start distinguishes deleted segments from vanished ones.
+        flushes.manifest().update();
+        onStartMoved();
     }
 
     /** Advances the log start over records that are lost, if the offset is above it. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.segment.Segment;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -165,7 +166,8 @@ final class ScrubJob {
         boolean isIntact = segment.indexes().isIntact() && hasSnapshot(segment);
         if (!isIntact) {
             if (segment.indexes().isChecked()) {
-                LOGGER.warn("Partition {}: an index or the producer snapshot of {} is damaged", log.partition, segment);
+                log.context.probes().report(LOGGER,
+                        new RepairEvent.FoundDamagedIndex(log.partition, segment.toString()));
             }
             rebuild = new IndexRebuild(storage, segment, onPrefetched);
         }

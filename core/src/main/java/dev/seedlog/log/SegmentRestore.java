@@ -1,5 +1,6 @@
 package dev.seedlog.log;
 
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.Segment;
@@ -25,7 +26,7 @@ final class SegmentRestore {
         this.storage = storage;
         this.segment = segment;
         this.path = segment.file().path();
-        LOGGER.warn("Partition {}: {} was deleted; it is written again", storage.state.partition, path);
+        storage.state.context.probes().report(LOGGER, new RepairEvent.RestoredSegment(storage.state.partition, path));
         SmallFiles.deleteIfExists(storage.state.context.disk(), path + LogFileNames.TEMPORARY);
         this.copy = new SegmentTailCopy(storage.state.context.disk(), segment, 0, path);
     }

@@ -1,6 +1,7 @@
 package dev.seedlog.log;
 
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
@@ -132,14 +133,13 @@ final class SetAsideFiles {
         try {
             if (refetchedBytes() + (LogFileNames.isRefetched(name) ? 0 : sizeBytes) > maxBytes) {
                 log.context.disk().delete(path);
-                LOGGER.info("Partition {}: deleted {} ({} bytes), which exceeds seedlog.set.aside.max.bytes; the log"
-                        + " has all its records again", log.partition, path, sizeBytes);
+                log.context.probes().report(LOGGER,
+                        new RepairEvent.DeletedRefetchedFile(log.partition, path, sizeBytes));
             } else {
                 String renamed = LogFileNames.refetched(name);
                 log.context.disk().rename(path, log.directory + "/" + renamed);
                 sizes.put(renamed, sizeBytes);
-                LOGGER.info("Partition {}: renamed {} to {}; the log has all its records again", log.partition, path,
-                        renamed);
+                log.context.probes().report(LOGGER, new RepairEvent.RenamedRefetchedFile(log.partition, path, renamed));
             }
             sizes.remove(name);
         } catch (DiskException e) {

@@ -1,5 +1,6 @@
 package dev.seedlog.log;
 
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
 import java.util.ArrayList;
@@ -38,8 +39,8 @@ final class SmallFileScrub {
             damaged.add(LogFileNames.SEGMENTS);
         }
         if (!damaged.isEmpty()) {
-            LOGGER.warn("Partition {}: writes {} in {} again, because of damage", log.partition, damaged,
-                    log.directory);
+            log.context.probes().report(LOGGER,
+                    new RepairEvent.RewroteFiles(log.partition, damaged.toString(), log.directory));
             log.context.probes().hit("log.scrub.rewritten");
             flushes.request();
         }

@@ -7,6 +7,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentTailCopy;
@@ -65,21 +66,18 @@ final class TruncatedRecords {
             log.setAsideCommittedRecords += log.highWatermark - first;
             reportCommitted(first);
         } else {
-            LOGGER.warn("Partition {}: truncating the offsets {} to {}, which were written before the last start and"
-                    + " are not known to be committed. They are set aside in {}/*.truncated-*-stray", log.partition,
-                    first, log.logEndOffset - 1, log.directory);
+            log.context.probes().report(LOGGER,
+                    new LogEvent.SetAsideUncertain(log.partition, first, log.logEndOffset - 1, log.directory));
         }
     }
 
     private void reportCommitted(long firstOffset) {
         if (log.damage.isEmpty()) {
-            LOGGER.error("Partition {}: truncating the committed offsets {} to {} to follow the leader. They are set"
-                    + " aside in {}/*.truncated-*-stray; check whether the leader has lost them"
-                    + " (specs/guides/repair.md)", log.partition, firstOffset, log.highWatermark - 1, log.directory);
+            log.context.probes().report(LOGGER,
+                    new LogEvent.SetAsideCommitted(log.partition, firstOffset, log.highWatermark - 1, log.directory));
         } else {
-            LOGGER.warn("Partition {}: truncating the committed offsets {} to {} of a damaged log, to fetch them again."
-                    + " They are set aside in {}/*.truncated-*-stray", log.partition, firstOffset,
-                    log.highWatermark - 1, log.directory);
+            log.context.probes().report(LOGGER,
+                    new LogEvent.SetAsideForRepair(log.partition, firstOffset, log.highWatermark - 1, log.directory));
         }
     }
 

@@ -2,48 +2,24 @@ package dev.seedlog.metadata;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the differences between two images for the log. */
+/** Finds the differences between two images, as events. */
 public final class ClusterChanges {
-
-    /** Receives the changes. */
-    public interface Listener {
-
-        /**
-         * A broker was registered, fenced, unfenced or unregistered, or its directories changed.
-         *
-         * @param what the change, such as {@code fenced}
-         */
-        void onBroker(int brokerId, String what);
-
-        /**
-         * A partition was created, or its leader, ISR, ELR or replicas changed.
-         *
-         * @param what the change, such as {@code leader epoch 7 -> 8, leader 2 -> 1}
-         */
-        void onPartition(TopicImage topic, int partition, String what);
-
-        /**
-         * A configuration, quota, ACL, credential or delegation token was changed.
-         *
-         * @param what the change, such as {@code topic orders: retention.ms 1000 -> 2000}
-         */
-        default void onSetting(String what) {
-        }
-    }
 
     private ClusterChanges() {
     }
 
     /** Passes on the changes of a delta: brokers first, because they often cause the changes of partitions. */
-    public static void forEachChange(MetadataDelta delta, Listener listener) {
-        SettingChanges.forEachChange(delta, listener::onSetting);
-        SecurityChanges.forEachChange(delta, listener::onSetting);
+    public static void forEachChange(MetadataDelta delta, Consumer<MetadataChange> listener) {
+        SettingChanges.forEachChange(delta, listener);
+        SecurityChanges.forEachChange(delta, listener);
         delta.brokers().forEach(id -> reportBroker(id, delta.before(), delta.after(), listener));
         for (TopicPartitionId id : delta.partitions()) {
             TopicImage topic = requireNonNull(delta.after().topics().topic(id.topicId()));
@@ -52,7 +28,7 @@ public final class ClusterChanges {
     }
 
     /** Passes on all differences, after comparing every topic. */
-    public static void forEachChange(MetadataImage before, MetadataImage after, Listener listener) {
+    public static void forEachChange(MetadataImage before, MetadataImage after, Consumer<MetadataChange> listener) {
         if (before.cluster() != after.cluster()) {
             SortedSet<Integer> brokers = new TreeSet<>();
             before.cluster().brokers().forEach((id, broker) -> brokers.add(id));
@@ -69,18 +45,23 @@ public final class ClusterChanges {
         }
     }
 
-    private static void reportPartition(@Nullable TopicImage known, TopicImage topic, int number, Listener listener) {
+    private static void reportPartition(@Nullable TopicImage known, TopicImage topic, int number,
+            Consumer<MetadataChange> listener) {
         PartitionImage was = known == null ? null : known.partition(number);
         PartitionImage is = requireNonNull(topic.partition(number));
         if (!is.equals(was)) {
-            listener.onPartition(topic, number, describe(was, is));
+            listener.accept(new MetadataChange.OfPartition(new TopicPartition(topic.name(), number), was, is));
         }
     }
 
-    private static void reportBroker(int brokerId, MetadataImage before, MetadataImage after, Listener listener) {
-        String what = describe(before.cluster().broker(brokerId), after.cluster().broker(brokerId));
+    private static void reportBroker(int brokerId, MetadataImage before, MetadataImage after,
+            Consumer<MetadataChange> listener) {
+        BrokerImage was = before.cluster().broker(brokerId);
+        BrokerImage is = after.cluster().broker(brokerId);
+        String what = describe(was, is);
         if (!what.isEmpty()) {
-            listener.onBroker(brokerId, what);
+            boolean isReturn = is != null && (was == null || was.epoch() != is.epoch() || was.fenced() && !is.fenced());
+            listener.accept(new MetadataChange.OfBroker(brokerId, what, isReturn));
         }
     }
 
@@ -107,7 +88,7 @@ public final class ClusterChanges {
         return String.join(", ", changes);
     }
 
-    private static String describe(@Nullable PartitionImage was, PartitionImage partition) {
+    static String describe(@Nullable PartitionImage was, PartitionImage partition) {
         if (was == null) {
             return "created with replicas " + partition.replicas() + ", leader " + leader(partition) + ", ISR "
                     + partition.isr();

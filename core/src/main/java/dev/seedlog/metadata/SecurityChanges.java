@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.SortedSet;
@@ -17,34 +18,40 @@ final class SecurityChanges {
     }
 
     /** Passes on the changes, but not all objects when the metadata is loaded. */
-    static void forEachChange(MetadataDelta delta, Consumer<String> listener) {
+    static void forEachChange(MetadataDelta delta, Consumer<MetadataChange> listener) {
         if (delta.before().isEmpty()) {
             return;
         }
         SecurityDelta changed = delta.security();
         SecurityImage before = delta.before().security();
         SecurityImage after = delta.after().security();
-        report("ACL", changed.acls(), before.acls().byId(), after.acls().byId(), SecurityChanges::describe, listener);
-        report("Credential", changed.scram(), before.scram(), after.scram(),
+        report(Subject.ACLS, "ACL", changed.acls(), before.acls().byId(), after.acls().byId(),
+                SecurityChanges::describe, listener);
+        report(Subject.CREDENTIALS, "Credential", changed.scram(), before.scram(), after.scram(),
                 credential -> ScramHash.forId(credential.mechanism()) + " of user " + credential.name(), listener);
-        report("Delegation token", changed.tokens(), before.tokens(), after.tokens(),
+        report(Subject.CREDENTIALS, "Delegation token", changed.tokens(), before.tokens(), after.tokens(),
                 token -> token.tokenId() + " of " + token.owner(), listener);
     }
 
-    private static <K, V> void report(String kind, SortedSet<K> changed, TreePMap<K, V> before, TreePMap<K, V> after,
-            Function<V, String> description, Consumer<String> listener) {
+    private static <K, V> void report(Subject subject, String kind, SortedSet<K> changed, TreePMap<K, V> before,
+            TreePMap<K, V> after,
+            Function<V, String> description, Consumer<MetadataChange> listener) {
         int lines = 0;
         for (K key : changed) {
             V was = before.get(key);
             V is = after.get(key);
             if (lines == MAX_LINES) {
-                listener.accept(kind + ": up to " + (changed.size() - lines) + " more changes at once");
+                listener.accept(new MetadataChange.OfPermission(subject, "",
+                        kind + ": up to " + (changed.size() - lines) + " more changes at once"));
                 return;
             }
             if (was != is) {
                 lines++;
-                listener.accept(kind + (was == null ? " created: " : is == null ? " deleted: " : " changed: ")
-                        + description.apply(is == null ? was : is));
+                V object = is == null ? was : is;
+                String verb = was == null ? " created: " : is == null ? " deleted: " : " changed: ";
+                listener.accept(new MetadataChange.OfPermission(subject,
+                        object instanceof AccessControlEntryRecord acl ? acl.resourceName() : "",
+                        kind + verb + description.apply(object)));
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.seedlog.metadata;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigType;
+import dev.seedlog.env.event.Subject;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -21,28 +22,30 @@ final class SettingChanges {
     }
 
     /** Passes on the changes, but not all settings when the metadata is loaded. */
-    static void forEachChange(MetadataDelta delta, Consumer<String> listener) {
+    static void forEachChange(MetadataDelta delta, Consumer<MetadataChange> listener) {
         if (delta.before().isEmpty()) {
             return;
         }
         for (ConfigResource resource : delta.configs()) {
             boolean isShown = resource.type() != ConfigResource.BROKER;
-            compare(name(resource), delta.before().configs().of(resource), delta.after().configs().of(resource),
+            compare(subject(resource), name(resource), delta.before().configs().of(resource),
+                    delta.after().configs().of(resource),
                     isShown, listener);
         }
         if (delta.before().security().quotas() != delta.after().security().quotas()) {
             TreeSet<QuotaEntity> entities = new TreeSet<>(delta.before().security().quotas().keySet());
             entities.addAll(delta.after().security().quotas().keySet());
             for (QuotaEntity entity : entities) {
-                compare("Quota of " + entity, delta.before().security().quotas().get(entity),
+                compare(Subject.QUOTAS, "Quota of " + entity, delta.before().security().quotas().get(entity),
                         delta.after().security().quotas().get(entity), true, listener);
             }
         }
     }
 
-    private static void compare(String name, @Nullable Map<String, ?> before, @Nullable Map<String, ?> after,
+    private static void compare(Subject subject, String name, @Nullable Map<String, ?> before,
+            @Nullable Map<String, ?> after,
             boolean isShown,
-            Consumer<String> listener) {
+            Consumer<MetadataChange> listener) {
         Map<String, ?> was = before == null ? Collections.emptyMap() : before;
         Map<String, ?> is = after == null ? Collections.emptyMap() : after;
         TreeSet<String> keys = new TreeSet<>(was.keySet());
@@ -50,14 +53,14 @@ final class SettingChanges {
         for (String key : keys) {
             if (!Objects.equals(was.get(key), is.get(key))) {
                 boolean secret = !isShown && isSecret(key);
-                listener.accept(name + ": " + key + " " + shown(was.get(key), secret) + " -> "
-                        + shown(is.get(key), secret));
+                listener.accept(new MetadataChange.OfSetting(subject, name, key, shown(was.get(key), secret),
+                        shown(is.get(key), secret)));
             }
         }
     }
 
-    private static Object shown(@Nullable Object value, boolean secret) {
-        return value == null ? NOT_SET : secret ? HIDDEN : value;
+    private static String shown(@Nullable Object value, boolean secret) {
+        return value == null ? NOT_SET : secret ? HIDDEN : value.toString();
     }
 
     /** Unknown keys belong to plugins and may be secret. */
@@ -72,6 +75,14 @@ final class SettingChanges {
             case ConfigResource.BROKER -> resource.name().isEmpty() ? "All brokers" : "Broker " + resource.name();
             case ConfigResource.GROUP -> "Group " + resource.name();
             default -> "Client metrics " + resource.name();
+        };
+    }
+
+    private static Subject subject(ConfigResource resource) {
+        return switch (resource.type()) {
+            case ConfigResource.TOPIC -> Subject.topic(resource.name());
+            case ConfigResource.GROUP -> Subject.group(resource.name());
+            default -> Subject.THIS_NODE;
         };
     }
 }

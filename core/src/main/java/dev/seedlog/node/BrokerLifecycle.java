@@ -10,6 +10,7 @@ import dev.seedlog.controller.BrokerRegistrationHandler;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -313,8 +314,7 @@ public final class BrokerLifecycle {
         registrationTimeout.stop();
         retryMs = FIRST_RETRY_MS;
         if (brokerEpoch >= 0 && epoch != brokerEpoch) {
-            LOG.warn("Broker {}: broker epoch {} -> {}, because the delayed registration of an earlier process had"
-                    + " replaced its own", brokerId, brokerEpoch, epoch);
+            env.probes().report(LOG, new NodeEvent.RegisteredAgain(brokerId, brokerEpoch, epoch));
         }
         brokerEpoch = epoch;
         if (state == State.REGISTERING) {

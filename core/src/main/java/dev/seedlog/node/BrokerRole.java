@@ -9,6 +9,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.metadata.BrokerImage;
@@ -154,8 +155,7 @@ final class BrokerRole {
         }
         if (serves && !stopping && isFenced != fenced) {
             fenced = isFenced;
-            LOG.warn(isFenced ? "The controller has fenced this broker, because it received no heartbeat in time"
-                    : "The controller has unfenced this broker");
+            env.probes().report(LOG, isFenced ? new NodeEvent.NoticedFencing() : new NodeEvent.NoticedUnfencing());
         }
     }
 

@@ -35,7 +35,8 @@ final class ControllerApis {
     static void register(ApiTable apis, Function<ControllerGateway, AdminApis> admin, NodeConfig node,
             MetadataQuorum quorum, ControllerGateway controller, BrokerWatches watches, Probes probes,
             RequestFailures failures, MemoryBudget memory) {
-        Authorizer authorizer = StandardAuthorizer.of(node, quorum::image, quorum.driver().clock(), memory);
+        Authorizer authorizer =
+                StandardAuthorizer.of(node, quorum::image, quorum.driver().clock(), quorum.probes(), memory);
         RequestStage[] stages = RequestStages.inOrder(ClientQuotas.NONE, quorum.driver().clock(), authorizer,
                 quorum::image, RequestStage.NONE, RequestStage.NONE);
         ApiTable ofBrokers = new ApiTable();

@@ -14,6 +14,7 @@ import dev.seedlog.controller.MetadataBudget;
 import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
@@ -175,8 +176,7 @@ final class ControllerRole {
                     @Override
                     public void respond(Boolean fenced) {
                         if (fenced) {
-                            LOG.info("Broker {}: fenced before its session expired, because its process is gone",
-                                    brokerId);
+                            env.probes().report(LOG, new NodeEvent.FencedEarly(brokerId));
                             env.probes().hit("controller.fenced.early");
                         }
                     }

@@ -12,6 +12,7 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.log.config.CheckpointIntervals;
 import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.LogDirectory;
@@ -92,7 +93,7 @@ final class NodeDirectories implements LogDirectory.Listener {
                 }
             } catch (DiskException e) {
                 // It will go offline when it is opened; the node can use the others.
-                LOG.error("Log directory {} cannot be read: {}", path, e.getMessage());
+                env.probes().report(LOG, new NodeEvent.DirectoryUnreadable(path, e.getMessage()));
                 unreadable = e;
             }
         }

@@ -12,6 +12,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.forwarding.ClusterIdLookup;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -196,7 +197,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void onDirectoryOffline(LogDirectory directory, LogDirectoryOffline reason) {
-        LOG.error("Log directory {}: offline: {}", directory.path(), reason.getMessage());
+        env.probes().report(LOG, new NodeEvent.DirectoryOffline(directory.path(), reason.getMessage()));
         broker.ifPresent(role -> role.onDirectoryOffline(directory));
         others.directoryOffline(directory.path(), reason);
         if (directory.path().equals(config.metadataLogDir())) {

@@ -58,7 +58,7 @@ final class ServiceHost implements BrokerShard {
         unusedHeap.count(data::stateBytes);
         quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);
-        authorizer = StandardAuthorizer.of(node, metadata, env.clock(), memory);
+        authorizer = StandardAuthorizer.of(node, metadata, env.clock(), env.probes(), memory);
         partitions = new PartitionLookup(data.replicas(), metadata, new Grants(authorizer, metadata, env.clock()));
     }
 

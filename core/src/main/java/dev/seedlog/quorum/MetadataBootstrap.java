@@ -10,6 +10,7 @@ import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.log.directory.DirectoryIdentity;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.CorruptFileException;
@@ -194,8 +195,7 @@ public final class MetadataBootstrap {
      */
     private void format(InitialMetadata content) {
         if (content.isProvisional()) {
-            LOG.info("The metadata directory {} is empty. This node does not vote until it knows whether the cluster is"
-                    + " new, or has fetched its metadata", directory.path());
+            env.probes().report(LOG, new QuorumEvent.FoundNoMetadata(directory.path()));
             writeVoters(MetadataRepair.MARKER, 0, VoterSet.EMPTY);
         } else if (content.voters().size() > 0) {
             writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION, content.voters());

@@ -2,6 +2,7 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.metadata.ImageLoader;
 import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataDelta;
@@ -66,7 +67,7 @@ public final class MetadataLoader {
                 .read(driver.snapshots().path(id), Math.max(0, id.endOffset() - 1));
         loader.snapshot(id.endOffset(), id.epoch(), content.lastContainedTimestampMs(), content.records());
         if (id.endOffset() > 0) {
-            LOG.info("Metadata: loaded a snapshot up to offset {}, epoch {}", id.endOffset(), id.epoch());
+            env.probes().report(LOG, new QuorumEvent.LoadedSnapshot(id.endOffset(), id.epoch()));
         }
         metrics.loaded();
         lastSnapshot = id;
@@ -154,7 +155,7 @@ public final class MetadataLoader {
                 driver.controls().votersBefore(id.endOffset()), ImageSnapshot.records(loader.published()));
         writing = true;
         env.probes().hit("quorum.snapshot.written");
-        LOG.info("Metadata: writing a snapshot up to offset {}, epoch {}", id.endOffset(), id.epoch());
+        env.probes().report(LOG, new QuorumEvent.BeganSnapshot(id.endOffset(), id.epoch()));
         metrics.written(bytes.length);
         lastSnapshot = id;
         bytesSinceSnapshot = 0;

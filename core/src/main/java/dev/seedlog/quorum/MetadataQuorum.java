@@ -2,7 +2,9 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.controller.Controller;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.forwarding.ControllerLocation;
 import dev.seedlog.log.directory.LogDirectory;
@@ -11,7 +13,6 @@ import dev.seedlog.metadata.ClusterChanges;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.SupportedFeatures;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.raft.QuorumDescription;
 import dev.seedlog.raft.RaftRole;
 import dev.seedlog.raft.SnapshotId;
@@ -71,8 +72,8 @@ public final class MetadataQuorum implements ControllerLocation {
         this.loader = new MetadataLoader(env, driver, builder, recordReader, observer, SupportedFeatures.CURRENT,
                 (image, delta) -> {
                     // The first image after the start has what earlier controllers have logged.
-                    if (leads() && !delta.before().isEmpty() && CHANGES.isInfoEnabled()) {
-                        ClusterChanges.forEachChange(delta, new ChangeLog());
+                    if (leads() && !delta.before().isEmpty()) {
+                        ClusterChanges.forEachChange(delta, change -> env.probes().report(CHANGES, change));
                     }
                     elections.count(delta);
                     listeners.metadata().onMetadata(image, delta);
@@ -208,22 +209,9 @@ public final class MetadataQuorum implements ControllerLocation {
         return driver.describe();
     }
 
-    /** Logs committed changes of brokers and partitions on the active controller. */
-    private static final class ChangeLog implements ClusterChanges.Listener {
-        @Override
-        public void onBroker(int brokerId, String what) {
-            CHANGES.info("Broker {}: {}", brokerId, what);
-        }
-
-        @Override
-        public void onPartition(TopicImage topic, int partition, String what) {
-            CHANGES.info("Partition {}-{}: {}", topic.name(), partition, what);
-        }
-
-        @Override
-        public void onSetting(String what) {
-            CHANGES.info("{}", what);
-        }
+    /** The probes of its shard. */
+    public Probes probes() {
+        return env.probes();
     }
 
     /** Forwards the replica's events in a fixed order: metadata listeners before the controller. */
@@ -246,9 +234,8 @@ public final class MetadataQuorum implements ControllerLocation {
 
         @Override
         public void onRole(RaftRole role, int epoch, int leaderId) {
-            if (role == RaftRole.LEADER) {
-                LOG.info("Controller: node {} was elected in epoch {}", leaderId, epoch);
-            }
+            env.probes().report(LOG, role == RaftRole.LEADER ? new QuorumEvent.Elected(leaderId, epoch)
+                    : new QuorumEvent.ChangedRole(role, epoch, leaderId));
             controller.ifPresent(host -> host.onRole(role, epoch, leaderId));
             onLeaderChange.forEach(Runnable::run);
         }

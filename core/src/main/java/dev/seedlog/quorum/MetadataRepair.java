@@ -7,6 +7,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.CorruptFileException;
@@ -95,8 +96,7 @@ final class MetadataRepair {
 
     /** Writes the marker. {@code done} is called when it is durable. */
     void begin(@Nullable String damage, ControlHistory controls, Runnable done) {
-        LOG.error("The metadata log is damaged: {}. This node fetches it again from the leader, and does not vote until"
-                + " then", damage);
+        env.probes().report(LOG, new QuorumEvent.BeganRepair(damage));
         env.probes().hit("quorum.repair.begun");
         if (isPending(env.disk(), path)) {
             done.run();
@@ -149,7 +149,7 @@ final class MetadataRepair {
         if (log.logEndOffset() == 0) {
             LOG.info("No other node has metadata of this cluster, so it is new");
         } else {
-            LOG.info("The metadata log is repaired up to offset {}", log.logEndOffset());
+            env.probes().report(LOG, new QuorumEvent.CompletedRepair(log.logEndOffset()));
         }
         env.probes().hit("quorum.repair.completed");
         env.disk().delete(log.directory() + "/" + MARKER);

@@ -7,6 +7,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.append.AppendOrigin;
@@ -288,7 +289,7 @@ final class RaftEffects {
                     reader.read(snapshots.partPath(install.id()), install.id().endOffset() - 1).records());
         } catch (CorruptFileException e) {
             if (!install.id().equals(lastRejected)) {
-                LOG.warn("The leader has sent a damaged snapshot, which is fetched again: {}", e.getMessage());
+                env.probes().report(LOG, new QuorumEvent.RejectedSnapshot(e.getMessage()));
             }
             lastRejected = install.id();
             snapshots.abandonDownload(install.id());

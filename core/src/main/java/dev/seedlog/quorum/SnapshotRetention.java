@@ -1,6 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.raft.SnapshotId;
 import java.util.List;
@@ -35,7 +36,7 @@ final class SnapshotRetention {
             if (!isOld(ids.get(i)) && !(policy.retentionBytes() >= 0 && totalBytes > policy.retentionBytes())) {
                 return;
             }
-            if (!log.deleteRecordsBefore(following.endOffset())) {
+            if (!log.deleteRecordsBefore(following.endOffset(), DeletionCause.SNAPSHOT)) {
                 return;
             }
             totalBytes -= snapshots.sizeBytes(ids.get(i));

@@ -3,6 +3,7 @@ package dev.seedlog.replica;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.LogCopy;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
@@ -206,7 +207,7 @@ final class DirectoryMove {
             attempt = Attempt.RUNNING;
             deadlineNanos = nowNanos + REPLACING_NANOS;
         } else if (isOver) {
-            LOG.info("Partition {}: {} is slow to flush; the move to it continues in 10 s", replica, target.path());
+            target.probes().report(LOG, new ReplicaEvent.PausedMove(replica.name(), target.path()));
             copy.release();
             attempt = Attempt.PAUSED;
             deadlineNanos = nowNanos + PAUSE_NANOS;
@@ -229,8 +230,8 @@ final class DirectoryMove {
                 target.health().fail("moving " + copy, failure);
             }
         });
-        LOG.info("Partition {}: moved from {} to {}; log from {} to {}", replica, source.path(), target.path(),
-                replica.requireLog().logStartOffset(), replica.requireLog().logEndOffset());
+        target.probes().report(LOG,
+                new ReplicaEvent.Moved(replica.name(), source.path(), target.path(), replica.requireLog().extent()));
         awaitDisk(copy::flushNames, this::deleteFormerFiles);
     }
 

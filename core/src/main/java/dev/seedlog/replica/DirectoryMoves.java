@@ -8,6 +8,7 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.file.CorruptFileException;
@@ -164,9 +165,8 @@ public final class DirectoryMoves {
 
     private void begin(Replica replica, LogStore target, PartitionLog copy) {
         LogStore source = directories.of(replica.requireLog());
-        LOG.info("Partition {}: moving from {} to {}; log from {} to {}, copied to {}", replica, source.path(),
-                target.path(), replica.requireLog().logStartOffset(), replica.requireLog().logEndOffset(),
-                copy.logEndOffset());
+        target.probes().report(LOG, new ReplicaEvent.BeganMove(replica.name(), source.path(), target.path(),
+                replica.requireLog().extent(), copy.logEndOffset()));
         moves.put(copy.partition(), new DirectoryMove(replica, source, target, copy, budget,
                 () -> reports.assign(replica.id(), target.requireDirectoryId())));
         timer.startIn(0);
@@ -199,8 +199,8 @@ public final class DirectoryMoves {
     void cancel(Replica replica) {
         DirectoryMove move = replica.log() == null ? null : moves.remove(replica.log().partition());
         if (move != null) {
-            LOG.info("Partition {}: the move from {} to {} is cancelled", replica, move.source().path(),
-                    move.target().path());
+            directories.probes().report(LOG,
+                    new ReplicaEvent.CancelledMove(replica.name(), move.source().path(), move.target().path()));
             move.cancel();
         }
     }
@@ -250,8 +250,8 @@ public final class DirectoryMoves {
             LOG.debug("{} is not moved on: {}", move.replica(), e.getMessage());
             return DirectoryMove.NEXT_EVENT;
         } catch (CorruptFileException e) {
-            LOG.error("Partition {}: cannot move to {}: {}; retrying in 10 s", move.replica(), move.target().path(),
-                    e.getMessage());
+            directories.probes().report(LOG,
+                    new ReplicaEvent.MoveFailed(move.replica().name(), move.target().path(), e.getMessage()));
             move.pause(clock.nanoTime() + RETRY_NANOS);
             return RETRY_NANOS;
         }

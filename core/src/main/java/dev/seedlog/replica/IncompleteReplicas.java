@@ -1,6 +1,8 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
@@ -24,8 +26,10 @@ final class IncompleteReplicas {
     private final int brokerId;
     private final DirectoryReports reports;
     private final DirectoryMoves moves;
+    private final Probes probes;
 
-    IncompleteReplicas(int brokerId, DirectoryReports reports, DirectoryMoves moves) {
+    IncompleteReplicas(int brokerId, DirectoryReports reports, DirectoryMoves moves, Probes probes) {
+        this.probes = probes;
         this.brokerId = brokerId;
         this.reports = reports;
         this.moves = moves;
@@ -72,8 +76,7 @@ final class IncompleteReplicas {
 
     private void report(Replica replica, String why) {
         if (replica.lossReport() != LossReport.SENT) {
-            LOG.warn("Partition {}: broker {} reports its replica as incomplete, because {}. It leads only if no other"
-                    + " replica has more", replica, brokerId, why);
+            probes.report(LOG, new ReplicaEvent.ReportedIncomplete(replica.name(), brokerId, why));
         }
         replica.onLossReported();
         reports.assign(replica.id(), DirectoryIds.INCOMPLETE);

@@ -1,6 +1,7 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Probes;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.directory.StrayReason;
@@ -172,5 +173,10 @@ public final class LogDirectories {
         for (int i = 0; i < all.size(); i++) {
             all.get(i).turnWrites().writeAll();
         }
+    }
+
+    /** The probes of this shard. */
+    Probes probes() {
+        return all().get(0).probes();
     }
 }

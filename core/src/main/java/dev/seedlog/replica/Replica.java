@@ -3,6 +3,7 @@ package dev.seedlog.replica;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.DirectoryIds;
@@ -51,6 +52,10 @@ public final class Replica {
     /** The partition number. */
     public int partition() {
         return partition;
+    }
+
+    TopicPartition name() {
+        return new TopicPartition(topic, partition);
     }
 
     TopicPartitionId id() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.LogScrubber;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RangeRepair;
@@ -135,7 +136,7 @@ public final class ReplicaRepairs implements DamageListener {
             first.endIfRestored();
         }
         if (log.damage().isEmpty()) {
-            LOG.info("Partition {}: the log has no damage any more", replica);
+            env.probes().report(LOG, new RepairEvent.Repaired(replica.name()));
             repairs.remove(replica);
             replica.setRepairFailed(false);
             onRepaired.accept(log);
@@ -162,9 +163,8 @@ public final class ReplicaRepairs implements DamageListener {
         PartitionLog log = replica.requireLog();
         repair.deferredChecks = following.isRepairDeferred(log) ? repair.deferredChecks + 1 : 0;
         if (repair.deferredChecks == 1) {
-            LOG.warn("Partition {}: leader {} is damaged too and cannot repair {}; broker {} rejoins the ISR and"
-                    + " retries later. If this lasts, see 'seedlog give-up'", replica, replica.metadata().leader(),
-                    log.damage().all().get(0), brokerId);
+            env.probes().report(LOG, new RepairEvent.PostponedRepair(replica.name(), replica.metadata().leader(),
+                    log.damage().all().get(0).toString(), brokerId));
             replica.setRepairFailed(true);
         } else if (repair.deferredChecks > 0 && repair.deferredChecks % CHECKS_PER_RETRY == 0) {
             following.retryRepair(log);
@@ -197,8 +197,8 @@ public final class ReplicaRepairs implements DamageListener {
                     @Override
                     public void committed(AlterPartitionResponse.PartitionData state) {
                         repair.resigning = false;
-                        LOG.info("Partition {}: broker {} has resigned because of damage; leader {}, ISR {}", replica,
-                                brokerId, state.leaderId(), state.isr());
+                        env.probes().report(LOG,
+                                new RepairEvent.Resigned(replica.name(), brokerId, state.leaderId(), state.isr()));
                         if (truncates && changes == repair.changes && isRefetchable(replica.requireLog())
                                 && following.epochOf(replica.requireLog()) == partition.leaderEpoch()) {
                             truncate(replica);
@@ -219,8 +219,7 @@ public final class ReplicaRepairs implements DamageListener {
         if (first == null) {
             return;
         }
-        LOG.warn("Partition {}: fetches its log again from offset {} on, to repair {}", replica, offset,
-                first.range());
+        env.probes().report(LOG, new RepairEvent.BeganRefetch(replica.name(), offset, first.range().toString()));
         env.probes().hit("replica.repair.truncated");
         following.unfollow(log);
         try {

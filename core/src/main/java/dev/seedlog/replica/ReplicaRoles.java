@@ -1,5 +1,6 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.replica.follower.FollowerReads;
@@ -68,9 +69,8 @@ final class ReplicaRoles {
         if (!partition.hasLeader()) {
             replication.following().unfollow(replica.requireLog());
         } else if (replication.following().epochOf(replica.requireLog()) != partition.leaderEpoch()) {
-            LOG.info("Partition {}: broker {} follows leader {} in epoch {}; log from {} to {}", replica, brokerId,
-                    partition.leader(), partition.leaderEpoch(), replica.requireLog().logStartOffset(),
-                    replica.requireLog().logEndOffset());
+            replica.requireLog().probes().report(LOG, new ReplicaEvent.BecameFollower(replica.name(), brokerId,
+                    partition.leader(), partition.leaderEpoch(), replica.requireLog().extent()));
             try {
                 replication.following().follow(partition.leader(), replica.topicId(), replica.requireLog(),
                         partition.leaderEpoch(), partition.isr().containsInt(brokerId));
@@ -93,10 +93,8 @@ final class ReplicaRoles {
             replica.awaitLead(partition);
             return;
         }
-        LOG.info("Partition {}: broker {} becomes leader in epoch {}; log from {} to {}, high watermark {}", replica,
-                brokerId, partition.leaderEpoch(), replica.requireLog().logStartOffset(),
-                replica.requireLog().logEndOffset(),
-                replica.requireLog().highWatermark());
+        replica.requireLog().probes().report(LOG, new ReplicaEvent.BecameLeader(replica.name(), brokerId,
+                partition.leaderEpoch(), replica.requireLog().extent()));
         replica.lead(new PartitionLeader(replica.requireLog(), partition, configs.settings(replica.topic()), context));
         listeners.forEach(listener -> listener.onLeading(replica));
     }

@@ -77,7 +77,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         this.appender = appender;
         this.isrChanges = new IsrMeters(clock);
         this.replication = replication;
-        IncompleteReplicas incomplete = new IncompleteReplicas(brokerId, replication.directories(), moves);
+        IncompleteReplicas incomplete =
+                new IncompleteReplicas(brokerId, replication.directories(), moves, directories.probes());
         LeaderContext context = new LeaderContext(brokerId, clock, appender, isrChanges, this, replication.lagNanos(),
                 replication.proposals(), replication.sending(), this::markChanged);
         this.roles = new ReplicaRoles(brokerId, directories, configs, replication, incomplete, context);

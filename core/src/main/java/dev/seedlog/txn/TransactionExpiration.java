@@ -2,6 +2,8 @@ package dev.seedlog.txn;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.RejectedException;
@@ -68,8 +70,8 @@ final class TransactionExpiration {
     }
 
     private void report(Transaction transaction) {
-        LOG.info("Transaction of {}: aborted after its timeout of {} ms, {} is fenced", transaction.transactionalId(),
-                transaction.value().transactionTimeoutMs(), transaction.producer());
+        probes.report(LOG, new CoordinatorEvent.TimedOut(Subject.transaction(transaction.transactionalId()),
+                transaction.value().transactionTimeoutMs(), transaction.producer().toString()));
         probes.hit("txn.timed-out");
     }
 

@@ -11,6 +11,7 @@ import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
+import dev.seedlog.group.classic.GroupEnv;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -82,7 +83,7 @@ final class LedPartition {
         clock.advanceMillis(1_000_000);
         replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas, producerBytes);
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
-        coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new SeededRandom(3),
+        coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new GroupEnv(new SeededRandom(3), Probes.NONE),
                 new GroupCoordinatorMetrics(clock::nanoTime), new EntrySizes(TestBudgets.unlimited(clock))),
                 new GroupRecordCodec(),
                 new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),

@@ -3,9 +3,11 @@ package dev.seedlog.group;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Faults;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
+import dev.seedlog.group.classic.GroupEnv;
 import dev.seedlog.group.classic.NameFilter;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
@@ -145,7 +147,7 @@ final class GroupStory {
     }
 
     private void begin() {
-        machine = new GroupMachine(config, random.fork("epoch " + epoch), metrics, new EntrySizes(budget));
+        machine = new GroupMachine(config, new GroupEnv(random.fork("epoch " + epoch), Probes.NONE), metrics, new EntrySizes(budget));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

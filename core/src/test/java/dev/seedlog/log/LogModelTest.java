@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.LogWorld.Read;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.config.LogConfig;
@@ -78,7 +79,8 @@ class LogModelTest {
             case 3 -> {
                 log.highWatermark(log.logEndOffset());
                 log.deleteRecordsBefore(log.logStartOffset()
-                        + step.number() % (log.logEndOffset() - log.logStartOffset() + 1));
+                        + step.number() % (log.logEndOffset() - log.logStartOffset() + 1),
+                        DeletionCause.DELETE_RECORDS);
                 world.turns(6);
                 model.removeIf(batch -> batch.lastOffset() < log.logStartOffset());
             }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.InvariantViolation;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.LogWorld.Read;
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
@@ -290,8 +291,8 @@ class PartitionLogTest {
     void recordsAreDeletedUpToTheHighWatermark() {
         PartitionLog log = withBatches(10, 5);
         log.highWatermark(20);
-        assertFalse(log.deleteRecordsBefore(21));
-        assertTrue(log.deleteRecordsBefore(17));
+        assertFalse(log.deleteRecordsBefore(21, DeletionCause.DELETE_RECORDS));
+        assertTrue(log.deleteRecordsBefore(17, DeletionCause.DELETE_RECORDS));
         assertEquals(17, log.logStartOffset());
         assertTrue(log.read(16, 100, true, Long.MAX_VALUE).outOfRange());
         assertNotNull(log.read(17, 100, true, Long.MAX_VALUE).region());
@@ -303,8 +304,8 @@ class PartitionLogTest {
         world.config = LogConfig.DEFAULT.withSegmentBytes(1_000);
         PartitionLog log = withBatches(40, 4);
         log.highWatermark(160);
-        log.deleteRecordsBefore(40);
-        log.deleteRecordsBefore(120);
+        log.deleteRecordsBefore(40, DeletionCause.DELETE_RECORDS);
+        log.deleteRecordsBefore(120, DeletionCause.DELETE_RECORDS);
         for (int turn = 0; turn < 20; turn++) {
             world.turn();
             byte[] starts = SmallFiles.read(disk, LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);

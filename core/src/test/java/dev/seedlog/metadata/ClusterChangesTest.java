@@ -28,17 +28,7 @@ class ClusterChangesTest {
 
     private static List<String> changes(PartitionImage was, PartitionImage is) {
         List<String> changes = new ArrayList<>();
-        ClusterChanges.forEachChange(image(was), image(is), new ClusterChanges.Listener() {
-            @Override
-            public void onBroker(int brokerId, String what) {
-                throw new AssertionError(what);
-            }
-
-            @Override
-            public void onPartition(TopicImage topic, int partition, String what) {
-                changes.add(what);
-            }
-        });
+        ClusterChanges.forEachChange(image(was), image(is), change -> changes.add(change.summary()));
         return changes;
     }
 

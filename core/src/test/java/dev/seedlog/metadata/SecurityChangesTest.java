@@ -28,7 +28,7 @@ class SecurityChangesTest {
         records.forEach(record -> delta.apply(record, 1));
         image = delta.after();
         List<String> told = new ArrayList<>();
-        SecurityChanges.forEachChange(delta, told::add);
+        SecurityChanges.forEachChange(delta, change -> told.add(change.summary()));
         return told;
     }
 

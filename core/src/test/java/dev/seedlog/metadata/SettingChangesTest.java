@@ -2,6 +2,7 @@ package dev.seedlog.metadata;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.env.event.LogLines;
 import dev.seedlog.wire.metadata.ClientQuotaRecord;
 import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.FeatureLevelRecord;
@@ -22,7 +23,7 @@ class SettingChangesTest {
         }
         image = delta.after();
         List<String> told = new ArrayList<>();
-        SettingChanges.forEachChange(delta, told::add);
+        SettingChanges.forEachChange(delta, change -> told.add(LogLines.of(change)));
         return told;
     }
 

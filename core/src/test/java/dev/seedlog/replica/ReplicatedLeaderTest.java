@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.Batches;
 import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
@@ -284,7 +285,7 @@ class ReplicatedLeaderTest {
         fixture.leader().followerFetched(2, 102, 5, 3);
         fixture.leader().followerFetched(3, 103, 5, 1);
         fixture.replicas.endTurn();
-        fixture.leader().log().deleteRecordsBefore(4);
+        fixture.leader().log().deleteRecordsBefore(4, DeletionCause.DELETE_RECORDS);
         assertEquals(1, fixture.leader().lowWatermark());
         fixture.register(3, 104, true);
         assertEquals(3, fixture.leader().lowWatermark());

@@ -1,11 +1,27 @@
 package dev.seedlog.histories;
 
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * A violation that the simulator has found itself, such as wrong bytes. The history alone does not show it, so the
  * checkers report it as it is.
  *
  * @param anomaly a short name
  * @param what a description in one sentence
+ * @param about the names of the affected things by their kinds, such as {@code partition} and {@code group}
+ * @param offset the first affected offset, or {@link Finding#NO_OFFSET}
  */
-public record Seen(String anomaly, String what) implements OpValue {
+public record Seen(String anomaly, String what, Map<String, String> about, long offset) implements OpValue {
+
+    /** Copies the names. */
+    public Seen {
+        about = Collections.unmodifiableMap(new TreeMap<>(about));
+    }
+
+    /** A violation that names nothing. */
+    public Seen(String anomaly, String what) {
+        this(anomaly, what, Map.of(), Finding.NO_OFFSET);
+    }
 }

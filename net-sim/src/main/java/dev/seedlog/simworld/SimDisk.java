@@ -59,7 +59,8 @@ public final class SimDisk {
         this.host = host;
         this.machineIndex = machineIndex;
         this.random = context.stream("disk/" + host);
-        this.faults = new DiskFaults(random.fork("faults"), context.hits(), this::report);
+        this.faults = new DiskFaults(random.fork("faults"), context.hits(),
+                effect -> context.observer().onEvent(host, new MachineEvent.DiskFault(effect)));
         this.faults.onUnstuck(this::unstick);
         this.capacityBytes = context.options().disk().capacityBytes();
     }
@@ -104,7 +105,7 @@ public final class SimDisk {
 
     /** Removes a directory, as a lost disk does. The processes that use it must have ended. */
     public void loseDirectory(String directory) {
-        report("lost directory " + directory);
+        report(directory, "is lost");
         note(Trace.Kind.DISK_FAULT, -1, 1);
         SimDirectory parent = parent(directory);
         parent.change(new SimDirectory.Operation(++operations), lastName(directory), null);
@@ -120,7 +121,7 @@ public final class SimDisk {
     public Runnable backUp(String directory) {
         SimDirectory backup = copyOf(directory(directory));
         return () -> {
-            report("restored directory " + directory);
+            report(directory, "is restored from a backup");
             note(Trace.Kind.DISK_FAULT, -1, 2);
             SimDirectory parent = parent(directory);
             parent.change(new SimDirectory.Operation(++operations), lastName(directory), copyOf(backup));
@@ -148,7 +149,7 @@ public final class SimDisk {
     /** Copies everything in the page cache to a new disk without faults. The processes that use it must have ended. */
     public void replace() {
         note(Trace.Kind.DISK_FAULT, -1, 0);
-        report("disk replaced by a copy");
+        context.observer().onEvent(host, new MachineEvent.DiskReplaced());
         faults.forget();
         replace(root);
     }
@@ -168,7 +169,7 @@ public final class SimDisk {
     public void corrupt(String path, long position, int mask) {
         note(Trace.Kind.DISK_FAULT, position, mask);
         context.hits().hit(Hits.Kind.BIT_ROT);
-        report("bit rot in " + path + " at byte " + position);
+        report(path, "has bit rot at byte " + position);
         file(path).corrupt(position, mask);
     }
 
@@ -179,7 +180,7 @@ public final class SimDisk {
      */
     public Runnable rot(String path, long position, int mask) {
         note(Trace.Kind.DISK_FAULT, position, mask);
-        report("bit rot in " + path + " at byte " + position);
+        report(path, "has bit rot at byte " + position);
         SimFile file = file(path);
         file.rot(position, mask);
         return mending(file, position);
@@ -192,7 +193,7 @@ public final class SimDisk {
      */
     public Runnable zero(String path, long position, int length) {
         note(Trace.Kind.DISK_FAULT, position, length);
-        report(length + " bytes of " + path + " from byte " + position + " on are zeros");
+        report(path, "has " + length + " zeros from byte " + position + " on");
         SimFile file = file(path);
         file.damage(position, new byte[length]);
         return mending(file, position);
@@ -201,7 +202,7 @@ public final class SimDisk {
     /** Replaces the content of a file durably, as {@code cp} or {@code truncate} do. The file may be open. */
     public void overwrite(String path, byte[] content) {
         note(Trace.Kind.DISK_FAULT, -1, content.length);
-        report(path + " has " + content.length + " other bytes");
+        report(path, "has " + content.length + " other bytes");
         SimFile file = file(path);
         file.mend();
         usedBytes += content.length - file.size();
@@ -227,7 +228,7 @@ public final class SimDisk {
                     + " of " + other);
         }
         note(Trace.Kind.DISK_FAULT, from, to);
-        report(length + " bytes of " + path + " from byte " + from + " on were written to " + other);
+        report(path, "lacks " + length + " bytes from byte " + from + " on, which were written to " + other);
         byte[] missing = file.bytes(from, length);
         file.damage(from, new byte[length]);
         wrong.damage(to, missing);
@@ -255,7 +256,7 @@ public final class SimDisk {
 
     /** Removes the name of a file, as a power failure may do if it was not flushed. Descriptors stay valid. */
     public void lose(String path) {
-        report("lost " + path);
+        report(path, "is lost");
         usedBytes -= file(path).size();
         SimDirectory parent = parent(path);
         parent.change(new SimDirectory.Operation(nextOperation()), lastName(path), null);
@@ -345,8 +346,8 @@ public final class SimDisk {
         return context;
     }
 
-    private void report(String what) {
-        context.observer().onEvent(host, what);
+    private void report(String path, String effect) {
+        context.observer().onEvent(host, new MachineEvent.FileChanged(path, effect));
     }
 
     long nextOperation() {

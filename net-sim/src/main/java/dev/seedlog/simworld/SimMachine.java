@@ -103,7 +103,7 @@ final class SimMachine {
 
     private void clockChanged(long by) {
         context.trace().note(Trace.Kind.CLOCK, index, 0, by, 0);
-        context.observer().onEvent(host, "clock changed");
+        context.observer().onEvent(host, new MachineEvent.ClockChanged());
         observers.forEach(Observer::clockChanged);
     }
 

@@ -1,5 +1,6 @@
 package dev.seedlog.simworld;
 
+import dev.seedlog.simworld.MachineEvent.LinkFault.Effect;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -37,19 +38,19 @@ public final class SimNetwork {
 
     /** Blocks one direction for a time, independently of other faults. */
     public void clog(SimNode from, SimNode to, long nanos) {
-        report(List.of(from), "link blocked to", List.of(to), nanos);
+        report(List.of(from), Effect.BLOCKED_TO, List.of(to), nanos);
         blockFor(from, to, nanos, Hits.Kind.CLOGGED);
     }
 
     /** Blocks the direction from one side to the other for a time. */
     public void partitionOneWay(Collection<SimNode> from, Collection<SimNode> to, long nanos) {
-        report(from, "link blocked to", to, nanos);
+        report(from, Effect.BLOCKED_TO, to, nanos);
         eachPair(from, to, (node, other) -> blockFor(node, other, nanos, Hits.Kind.ONE_WAY));
     }
 
     /** Partitions two sides for a time. */
     public void partitionFor(Collection<SimNode> side, Collection<SimNode> otherSide, long nanos) {
-        report(side, "link cut with", otherSide, nanos);
+        report(side, Effect.CUT_WITH, otherSide, nanos);
         eachPair(side, otherSide, (node, other) -> {
             blockFor(node, other, nanos, Hits.Kind.PARTITIONED);
             blockFor(other, node, nanos, Hits.Kind.PARTITIONED);
@@ -68,7 +69,7 @@ public final class SimNetwork {
 
     /** Makes one direction slower and narrower for a time. */
     public void degrade(SimNode from, SimNode to, long latencyFactor, long bandwidthDivisor, long nanos) {
-        report(List.of(from), "link slow to", List.of(to), nanos);
+        report(List.of(from), Effect.SLOW_TO, List.of(to), nanos);
         note(from, to, 8);
         Link link = link(from, to);
         link.degrade(latencyFactor, bandwidthDivisor);
@@ -77,7 +78,7 @@ public final class SimNetwork {
 
     /** Partitions two sides. */
     public void partition(Collection<SimNode> side, Collection<SimNode> otherSide) {
-        report(side, "link cut with", otherSide, 0);
+        report(side, Effect.CUT_WITH, otherSide, 0);
         eachPair(side, otherSide, (node, other) -> {
             block(node, other);
             block(other, node);
@@ -102,7 +103,7 @@ public final class SimNetwork {
 
     /** Unblocks all links. */
     public void heal() {
-        context.observer().onEvent("network", "all links work again");
+        context.observer().onEvent(WorldObserver.NETWORK, new MachineEvent.LinksHealed());
         context.trace().note(Trace.Kind.LINK, 0, 0, -1, 0);
         tcp.links().forEach(Link::heal);
     }
@@ -115,14 +116,14 @@ public final class SimNetwork {
     /** Resets all connections between two nodes. */
     public void reset(SimNode one, SimNode other) {
         note(one, other, 2);
-        report(List.of(one), "link reset with", List.of(other), 0);
+        report(List.of(one), Effect.RESET_WITH, List.of(other), 0);
         tcp.between(one.machine(), other.machine()).forEach(Endpoint::reset);
     }
 
     /** Makes all current connections between two nodes half-open. */
     public void silence(SimNode one, SimNode other) {
         note(one, other, 3);
-        report(List.of(one), "link silently dead with", List.of(other), 0);
+        report(List.of(one), Effect.SILENTLY_DEAD_WITH, List.of(other), 0);
         tcp.between(one.machine(), other.machine()).forEach(Endpoint::silence);
     }
 
@@ -141,12 +142,10 @@ public final class SimNetwork {
      *
      * @param nanos its duration; 0 if it is not limited
      */
-    private void report(Collection<SimNode> nodes, String what, Collection<SimNode> others, long nanos) {
-        if (context.observer() != WorldObserver.NONE) {
-            String text = what + " " + String.join(", ", others.stream().map(SimNode::name).toList())
-                    + (nanos == 0 ? "" : " for " + nanos / NANOS_PER_MS + " ms");
-            nodes.forEach(node -> context.observer().onEvent(node.name(), text));
-        }
+    private void report(Collection<SimNode> nodes, Effect effect, Collection<SimNode> others, long nanos) {
+        MachineEvent fault =
+                new MachineEvent.LinkFault(effect, others.stream().map(SimNode::name).toList(), nanos / NANOS_PER_MS);
+        nodes.forEach(node -> context.observer().onEvent(node.name(), fault));
     }
 
     private void note(SimNode from, SimNode to, long what) {

@@ -2,17 +2,20 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.Event;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Counts the rare paths that ran, and forwards the events of logs and memory budgets. */
 public final class SimProbes {
 
+    private final SimContext context;
     private final Map<String, long[]> counts = new TreeMap<>();
     private LogObserver logs = LogObserver.NONE;
     private MemoryObserver memory = MemoryObserver.NONE;
 
-    SimProbes() {
+    SimProbes(SimContext context) {
+        this.context = context;
     }
 
     /** Sets the observer of all logs. */
@@ -58,6 +61,11 @@ public final class SimProbes {
             @Override
             public void hit(String id) {
                 node.rarePathRan(ran(id));
+            }
+
+            @Override
+            public void happened(Event event) {
+                context.observer().onEvent(node.name(), event);
             }
 
             @Override

@@ -60,7 +60,7 @@ final class SimProcess {
 
     void started() {
         context.trace().note(Trace.Kind.START, node, shardCount, incarnation, 0);
-        report(incarnation == 1 ? "started" : "started again");
+        report(new MachineEvent.Started());
     }
 
     void useTls(String listener, TlsConfig config) {
@@ -124,13 +124,13 @@ final class SimProcess {
 
     void pause() {
         paused = true;
-        report("paused");
+        report(new MachineEvent.Paused());
         context.trace().note(Trace.Kind.PAUSE, node, 0, 0, 0);
     }
 
     void resume() {
         paused = false;
-        report("resumed");
+        report(new MachineEvent.Resumed());
         context.trace().note(Trace.Kind.RESUME, node, 0, 0, 0);
     }
 
@@ -192,7 +192,7 @@ final class SimProcess {
     void exit() {
         end();
         context.trace().note(Trace.Kind.EXIT, node, 0, exitStatus, 0);
-        report(fatalReason == null ? "stopped" : "gave up with status " + exitStatus + ": " + fatalReason);
+        report(fatalReason == null ? new MachineEvent.Stopped() : new MachineEvent.Exited(exitStatus, fatalReason));
         takeConnections().forEach(Endpoint::processExited);
     }
 
@@ -201,16 +201,16 @@ final class SimProcess {
         exitStatus = KILLED_STATUS;
         context.trace().note(Trace.Kind.KILL, node, how.ordinal(), 0, 0);
         if (how == Death.KILL) {
-            report("killed");
+            report(new MachineEvent.Killed());
             takeConnections().forEach(connection -> connection.processKilled(random));
         } else {
-            report("lost its power");
+            report(new MachineEvent.LostPower());
             takeConnections().forEach(connection -> connection.powerLost(random));
         }
     }
 
-    private void report(String what) {
-        context.observer().onEvent(name, what);
+    private void report(MachineEvent event) {
+        context.observer().onEvent(name, event);
     }
 
     void opened(Endpoint connection) {

@@ -19,7 +19,7 @@ public final class SimWorld {
     private final List<SimNode> nodes = new ArrayList<>();
     private final TcpNetwork tcp;
     private final SimNetwork network;
-    private final SimProbes probes = new SimProbes();
+    private final SimProbes probes;
     private long events;
     private BooleanSupplier isAborted = () -> false;
 
@@ -31,6 +31,7 @@ public final class SimWorld {
     /** The world of a seed. */
     public SimWorld(long seed, SimOptions options) {
         context = new SimContext(seed, options);
+        probes = new SimProbes(context);
         tcp = new TcpNetwork(context);
         network = new SimNetwork(context, tcp, nodes);
     }
@@ -69,7 +70,7 @@ public final class SimWorld {
         return context.trace();
     }
 
-    /** Sets the observer of starts, ends and faults. */
+    /** Sets the observer of events. */
     public void observe(WorldObserver other) {
         context.observe(other);
     }

@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.Event;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -35,6 +36,11 @@ final class TurnProbes implements Probes {
     @Override
     public void hit(String id) {
         node.hit(id);
+    }
+
+    @Override
+    public void happened(Event event) {
+        node.happened(event);
     }
 
     @Override

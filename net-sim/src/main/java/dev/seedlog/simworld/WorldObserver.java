@@ -1,16 +1,17 @@
 package dev.seedlog.simworld;
 
-/** Observes the starts, ends and faults of nodes. */
+import dev.seedlog.env.event.Event;
+
+/** Observes the events that programs report, and the {@link MachineEvent}s of the world itself. */
 @FunctionalInterface
 public interface WorldObserver {
 
     /** Ignores all events. */
-    WorldObserver NONE = (node, what) -> {};
+    WorldObserver NONE = (node, event) -> {};
 
-    /**
-     * An event of a node or its machine.
-     *
-     * @param what the event, such as {@code killed} or {@code cut off from node-2 for 3.2 s}
-     */
-    void onEvent(String node, String what);
+    /** The name under which the events of the whole network are reported. */
+    String NETWORK = "network";
+
+    /** An event of a node or its machine. */
+    void onEvent(String node, Event event);
 }

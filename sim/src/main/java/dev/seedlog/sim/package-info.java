@@ -4,11 +4,11 @@
  * into both, {@code oracle} checks the run, {@code report} explains it. {@code replay} saves and shrinks plans.
  * {@code page} draws a run as a web page.
  *
- * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, oracle, fault, run, replay,
- * page}.
+ * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, fault, oracle}, then {@code
+ * dev.seedlog.testkit}, then {@code run, replay, page}.
  *
- * <p>Tests start their clusters with {@code dev.seedlog.testkit.SeedlogCluster}, which builds on these packages. {@code
- * scenario} adds the verbs of stories to it.
+ * <p>{@code testkit.SimulatedCluster} is the one driver: seeds, properties, scenarios and tests run on it, with the same
+ * oracle, timeline and verdict. {@code scenario} adds the verbs of stories to it.
  */
 @NullMarked
 package dev.seedlog.sim;

@@ -21,10 +21,9 @@ final class SimulatedClientLoop implements ClientLoop {
     private final SimNode machine;
     private final Queue<Consumer<ShardEnv>> tasks = new ArrayDeque<>();
 
-    SimulatedClientLoop(SimWorld world) {
-        this.world = world;
-        this.machine = world.node("client");
-        machine.start(1, Program::new);
+    SimulatedClientLoop(SimulatedCluster cluster) {
+        this.world = cluster.world();
+        this.machine = cluster.startClient("client", Program::new);
     }
 
     @Override

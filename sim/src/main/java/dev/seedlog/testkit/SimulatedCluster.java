@@ -4,7 +4,6 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.metadata.ClusterChanges;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.quorum.QuorumObserver;
@@ -14,14 +13,16 @@ import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
-import dev.seedlog.sim.fault.FaultBudget;
+import dev.seedlog.sim.oracle.ClusterOracle;
+import dev.seedlog.sim.oracle.EventRate;
 import dev.seedlog.sim.oracle.QuorumWatch;
-import dev.seedlog.sim.report.Totals;
-import dev.seedlog.sim.report.Violation;
-import dev.seedlog.sim.run.ClusterOracle;
+import dev.seedlog.sim.report.Report;
+import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.report.Timeline;
 import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
@@ -39,7 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,13 +59,11 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     private static final long POLL_NANOS = Duration.ofMillis(5).toNanos();
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(150);
     private static final long RECOVERY_POLL_NANOS = Duration.ofMillis(50).toNanos();
-    private static final int MAX_REPORTED_VIOLATIONS = 5;
 
-    private final long seed;
+    private final ClusterRun run;
     private final SimWorld world;
     private final ServerCluster servers;
     private final ClusterOracle oracle;
-    private final RecentEvents events;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<TopicSpec> initialTopics;
     private final @Nullable SaslCredentials login;
@@ -77,6 +76,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     public static final class Builder extends ClusterBuilder<Builder> {
 
         private final long seed;
+        private final List<Fault> faults = new ArrayList<>();
         private SimOptions options = SimOptions.calm();
         private @Nullable SaslCredentials login;
 
@@ -101,6 +101,17 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
             return this;
         }
 
+        /**
+         * Adds faults in the words of a plan, such as {@code kill the leader of orders-0 at 5 s for 3 s}. The nemesis
+         * injects them within the fault budget, and restarts the nodes.
+         *
+         * @throws IllegalArgumentException if a text is no fault
+         */
+        public Builder faults(String... texts) {
+            Stream.of(texts).map(Fault::parse).forEach(faults::add);
+            return this;
+        }
+
         /** Creates the machines with empty disks and starts nothing, for a test of formatting or of the start. */
         public SimulatedCluster build() {
             return new SimulatedCluster(this);
@@ -112,33 +123,39 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         }
     }
 
+    private SimulatedCluster(ClusterRun run, List<TopicSpec> initialTopics, @Nullable SaslCredentials login) {
+        super(run.plan.topology().nodes());
+        this.run = run;
+        this.initialTopics = initialTopics;
+        this.login = login;
+        world = run.world;
+        servers = run.servers;
+        oracle = run.oracle;
+        servers.nodes().forEach(server -> nodes.add(new SimulatedNode(this, server)));
+    }
+
     private SimulatedCluster(Builder builder) {
-        super(builder.topology());
-        seed = builder.seed;
-        world = new SimWorld(seed, builder.options);
-        initialTopics = builder.topics();
-        login = builder.login;
-        Plan plan = idleRun(builder);
-        servers = new ServerCluster(world, new SeedlogNodes(), plan, new Totals());
-        oracle = new ClusterOracle(world, servers, new FaultBudget(servers, plan), seed);
-        events = new RecentEvents(world::nowNanos);
-        servers.metadata().observe(events);
-        servers.metadata().whenNewer((before, after) -> ClusterChanges.forEachChange(before, after, events));
-        for (ServerNode server : servers.nodes()) {
-            SimulatedNode node = new SimulatedNode(this, server);
-            builder.overrides(builder.topology().member(server.id())).forEach(node::config);
-            nodes.add(node);
-        }
+        this(runOf(builder), builder.topics(), builder.login);
+        nodes.forEach(node -> builder.overrides(builder.topology().member(node.id())).forEach(node::config));
         if (commonSetting(builder, "unclean.leader.election.enable").containsValue("true")) {
             allowDataLoss();
         }
     }
 
-    /** A run without workload and faults. It only has the settings that the fault budget depends on. */
-    private static Plan idleRun(Builder builder) {
+    /** Creates the machines of a plan, and starts nothing. The caller starts the clients of its workload. */
+    public static SimulatedCluster of(Plan plan, NodeFactory factory) {
+        return new SimulatedCluster(new ClusterRun(plan, plan.worldOptions(), factory), List.of(), null);
+    }
+
+    /** A run without a workload. Its plan only has the settings that the fault budget depends on. */
+    private static ClusterRun runOf(Builder builder) {
         SimTopology topology = new SimTopology(builder.topology(), 1, commonSetting(builder, "min.insync.replicas"));
         RunSettings settings = RunSettings.of(commonSetting(builder, RunSettings.FLUSHED_ACKS));
-        return Plan.idle(topology, settings.withFeatures(builder.features()), builder.seed);
+        Plan plan =
+                Plan.idle(topology, settings.withFeatures(builder.features()).withWorld(builder.options), builder.seed)
+                        .withFaults(builder.faults);
+        boolean hasLinkConditions = builder.faults.stream().anyMatch(Fault.LinkCondition.class::isInstance);
+        return new ClusterRun(plan, hasLinkConditions ? plan.worldOptions() : builder.options, new SeedlogNodes());
     }
 
     /** A setting with its value if the test gives all nodes the same one; otherwise empty. */
@@ -152,12 +169,30 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
     /** Formats and starts the nodes of a cluster that was only {@linkplain Builder#build built}, and waits for them. */
     public SimulatedCluster start() {
-        nodes.forEach(SimulatedNode::applyConfig);
-        simulate(servers::format);
-        nodes.forEach(SimulatedNode::start);
+        launch();
         nodes.forEach(SimulatedNode::awaitServing);
         initialTopics.forEach(this::createTopic);
+        if (!run.plan.faults().isEmpty()) {
+            beginFaults();
+        }
         return this;
+    }
+
+    /** Formats and starts the nodes, but does not wait until they serve. */
+    public void launch() {
+        nodes.forEach(SimulatedNode::applyConfig);
+        simulate(servers::format);
+        run.timeline.clear();
+        nodes.forEach(SimulatedNode::start);
+    }
+
+    /** Schedules the faults of a {@linkplain #launch launched} cluster. The nemesis restarts its nodes from now on. */
+    public void beginFaults() {
+        run.beginFaults();
+    }
+
+    boolean hasNemesis() {
+        return run.hasFaults();
     }
 
     @Override
@@ -214,7 +249,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     @Override
     public void partition(Collection<? extends ClusterNode> side, Collection<? extends ClusterNode> otherSide) {
         world.network().partition(machines(side), machines(otherSide));
-        note(side + " are partitioned from " + otherSide);
+
     }
 
     private static List<SimNode> machines(Collection<? extends ClusterNode> some) {
@@ -232,6 +267,16 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         return world;
     }
 
+    /** The nodes as the oracle and the nemesis see them. */
+    public ServerCluster servers() {
+        return servers;
+    }
+
+    /** The events so far. */
+    public Timeline timeline() {
+        return run.timeline;
+    }
+
     /** The virtual time since the cluster was built. */
     public long nowNanos() {
         return world.nowNanos();
@@ -244,15 +289,21 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
      * @return the client's process, which can be killed, paused and partitioned
      */
     public SimNode startClient(String host, NodeProgram program) {
-        SimNode machine = world.node(host);
-        machine.start(1, program);
+        SimNode machine = startPlannedClient(host, program);
+        oracle.rate().addUnplanned(machine);
         return machine;
+    }
+
+    /** Starts a client of the plan, which must explain the work that it causes. */
+    public SimNode startPlannedClient(String host, NodeProgram program) {
+        return run.clients.start(host, program);
     }
 
     @Override
     Runnable runClient(NodeProgram program) {
         if (adminMachine == null) {
             adminMachine = world.node("admin");
+            oracle.rate().addUnplanned(adminMachine);
         }
         adminMachine.start(1,
                 (env, control) -> program.createShard(login == null ? env : SaslNetwork.of(env, login), control));
@@ -268,7 +319,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     /** Opens a connection, and logs in unless {@code user} is null. */
     public WireClient connect(HostPort address, @Nullable SaslCredentials user) {
         if (clientLoop == null) {
-            clientLoop = new SimulatedClientLoop(world);
+            clientLoop = new SimulatedClientLoop(this);
         }
         return new WireClient(clientLoop, address, user);
     }
@@ -325,19 +376,21 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     /** Waits until a condition holds, which is checked every 5 ms of virtual time. */
     @Override
     public void awaitUntil(String expected, BooleanSupplier condition, Supplier<String> actual) {
-        poll(TIMEOUT, POLL_NANOS, expected, condition, actual);
+        if (!poll(TIMEOUT, POLL_NANOS, condition)) {
+            throw failure(expected + ", within " + TIMEOUT.toSeconds() + " s", actual.get());
+        }
+        note("as expected: " + expected);
     }
 
-    private void poll(Duration timeout, long everyNanos, String expected, BooleanSupplier done,
-            Supplier<String> actual) {
+    private boolean poll(Duration timeout, long everyNanos, BooleanSupplier done) {
         long deadlineNanos = nowNanos() + timeout.toNanos();
         while (!done.getAsBoolean()) {
             if (nowNanos() >= deadlineNanos) {
-                throw failure(expected + ", within " + timeout.toSeconds() + " s", actual.get());
+                return false;
             }
             advance(everyNanos);
         }
-        note("as expected: " + expected);
+        return true;
     }
 
     /**
@@ -384,7 +437,13 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         try {
             steps.run();
         } catch (SimFailure thrown) {
+            if (thrown.getCause() instanceof OutOfMemoryError error) {
+                // All nodes and all parallel runs share the heap, so this process need not be the cause.
+                throw error;
+            }
             throw failure("no process throws an exception", String.valueOf(thrown.getMessage()), thrown);
+        } catch (EventRate.Exceeded thrown) {
+            throw failure("no process is in a hot loop", String.valueOf(thrown.getMessage()), thrown);
         }
         nodes.forEach(SimulatedNode::checkExit);
     }
@@ -400,7 +459,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
     /** Adds a line to the latest events, which a {@link ClusterFailure} prints. */
     public void note(String event) {
-        events.add(event);
+        run.note(event);
     }
 
     /**
@@ -414,7 +473,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
     private ClusterFailure failure(String expected, String actual, @Nullable Throwable cause) {
         hasFailed = true;
-        return new ClusterFailure(expected, actual, events.describe(seed), cause);
+        return new ClusterFailure(expected, actual, run.moment() + run.latestEvents(), cause);
     }
 
     /**
@@ -456,32 +515,47 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         boolean isJudged = !isClosed && !hasFailed;
         isClosed = true;
         if (isJudged) {
-            endFaults();
-            simulate(oracle::awaitClients);
-            awaitRecovery();
-            simulate(this::judge);
+            SeedResult result = judge();
+            if (result.verdict().isFailure()) {
+                throw new ClusterFailure("the cluster keeps its guarantees, and recovers after the end of all faults",
+                        result.verdict().word(), run.moment() + Report.of(result), null);
+            }
         }
     }
 
-    private void endFaults() {
+    /** Runs the steps of a test and closes the cluster. Its failures are in the result, and are not thrown. */
+    public SeedResult resultOf(Runnable steps) {
+        isClosed = true;
+        try {
+            steps.run();
+            return judge();
+        } catch (ClusterFailure failure) {
+            return run.resultAfter(Objects.requireNonNullElse(failure.getCause(), failure));
+        } catch (RuntimeException failure) {
+            return run.resultAfter(failure);
+        }
+    }
+
+    private SeedResult judge() {
         nodes.forEach(SimulatedNode::checkExit);
-        note("the test ends, and so do all faults");
-        world.faults().setActive(false);
-        world.network().heal();
+        note("all faults end");
+        run.endFaults();
         nodes.forEach(SimulatedNode::endFaults);
+        simulate(() -> {
+            if (oracle.awaitClients()) {
+                awaitRecovery();
+                oracle.checkLogs(members());
+            }
+        });
+        return run.result();
     }
 
     private void awaitRecovery() {
         world.nodes().stream().filter(machine -> servers.on(machine).isEmpty()).forEach(SimNode::kill);
-        poll(
-                RECOVERY_TIMEOUT,
-                RECOVERY_POLL_NANOS,
-                "the cluster recovers after the end of all faults",
-                () -> {
-                    nodes.forEach(SimulatedNode::startIfNeeded);
-                    return oracle.unrecovered(members()) == null;
-                },
-                () -> String.valueOf(oracle.unrecovered(members())));
+        poll(RECOVERY_TIMEOUT, RECOVERY_POLL_NANOS, () -> {
+            nodes.forEach(SimulatedNode::startIfNeeded);
+            return oracle.hasRecovered(members());
+        });
     }
 
     /** The nodes that must recover. */
@@ -489,18 +563,4 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         return nodes.stream().filter(SimulatedNode::isMember).map(SimulatedNode::server).toList();
     }
 
-    private void judge() {
-        List<Violation> violations = oracle.judge(members());
-        if (!violations.isEmpty()) {
-            throw failure(
-                    "the cluster keeps its guarantees",
-                    violations.stream()
-                            .limit(MAX_REPORTED_VIOLATIONS)
-                            .map(found -> found.kind() + ": " + found.what()
-                                    + found.operations().stream()
-                                            .map(operation -> "\n          " + operation)
-                                            .collect(Collectors.joining()))
-                            .collect(Collectors.joining("\n     and: ")));
-        }
-    }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.metadata.MetadataImage;
@@ -195,7 +196,7 @@ public final class SimulatedNode implements ClusterNode {
         server.start();
         watchedIncarnation = machine().incarnation();
         isMember = !hasOtherHistory;
-        return note("is started");
+        return this;
     }
 
     @Override
@@ -230,7 +231,7 @@ public final class SimulatedNode implements ClusterNode {
     @Override
     public SimulatedNode kill() {
         machine().kill();
-        return note("is killed");
+        return this;
     }
 
     /**
@@ -240,7 +241,7 @@ public final class SimulatedNode implements ClusterNode {
     public SimulatedNode powerCut() {
         cluster.oracle().beforePowerCut(server);
         machine().powerCut();
-        return note("loses its power");
+        return this;
     }
 
     /** Cuts the power in the middle of the next turn that writes to the disk, as {@link #powerCut} does. */
@@ -260,6 +261,9 @@ public final class SimulatedNode implements ClusterNode {
 
     /** Kills the node for good: it is not started at the end, and the cluster must recover without it. */
     public SimulatedNode retire() {
+        if (cluster.hasNemesis()) {
+            throw new IllegalStateException(this + " cannot be retired: a cluster with faults restarts all nodes");
+        }
         isMember = false;
         machine().kill();
         return note("is retired");
@@ -268,19 +272,69 @@ public final class SimulatedNode implements ClusterNode {
     @Override
     public SimulatedNode pause() {
         machine().pause();
-        return note("is paused");
+        return this;
     }
 
     @Override
     public SimulatedNode resume() {
         machine().resume();
-        return note("is resumed");
+        return this;
     }
 
     @Override
     public SimulatedNode isolate() {
         cluster.partition(List.of(this), others());
         return this;
+    }
+
+    /** Partitions the node from the other brokers, in both directions. Clients can still connect. */
+    public SimulatedNode isolateFromBrokers() {
+        cluster.partition(List.of(this),
+                cluster.brokers().stream().filter(other -> other != this).toList());
+        return this;
+    }
+
+    /** Partitions the node from another one, in both directions. */
+    public SimulatedNode isolateFrom(SimulatedNode other) {
+        cluster.partition(List.of(this), List.of(other));
+        return this;
+    }
+
+    /** Kills the process at a random moment of its next turn that writes. */
+    public SimulatedNode killInWritingTurn() {
+
+        machine().killInWritingTurn();
+        return note("is to be killed when it writes");
+    }
+
+    /** Pauses the process at a random moment of its next turn that writes. The results of the turn are held back. */
+    public SimulatedNode pauseInWritingTurn() {
+        machine().inWritingTurn(machine()::pause);
+        return note("is to be paused when it writes");
+    }
+
+    /** Starts the node again, with another port for its controller. */
+    public SimulatedNode startElsewhere() {
+        server.moveController();
+        return start();
+    }
+
+    /** Sets the latency of the link to another node, in this direction only. */
+    public SimulatedNode slowLinkTo(SimulatedNode other, long latencyMs) {
+        network().setLatency(machine(), other.machine(), Nanos.ofMillis(latencyMs), Nanos.ofMillis(latencyMs));
+        return note("sends to " + other + " over a link of " + latencyMs + " ms");
+    }
+
+    /** Blocks all flushes of the disk until {@link #unstickDisk}. */
+    public SimulatedNode stickDisk() {
+        disk().faults().stick();
+        return note("has a disk that is stuck");
+    }
+
+    /** Lets the blocked flushes of the disk complete. */
+    public SimulatedNode unstickDisk() {
+        disk().faults().unstick();
+        return note("has a disk that works again");
     }
 
     @Override
@@ -314,7 +368,8 @@ public final class SimulatedNode implements ClusterNode {
     }
 
     boolean hasExitedUnexpectedly() {
-        return !mayExit && !isRunning() && machine().incarnation() == watchedIncarnation && exitReason() != null;
+        return !mayExit && !cluster.hasNemesis() && !isRunning() && machine().incarnation() == watchedIncarnation
+                && exitReason() != null;
     }
 
     void checkExit() {
@@ -351,7 +406,7 @@ public final class SimulatedNode implements ClusterNode {
         machine().inWritingTurn(() -> {});
         disk().faults().clear();
         disk().setCapacity(options.disk().capacityBytes());
-        if (disk().faults().failed() > diskErrorsAtStart) {
+        if (!cluster.hasNemesis() && disk().faults().failed() > diskErrorsAtStart) {
             watchedIncarnation = NO_PROCESS;
             kill();
         }
@@ -360,7 +415,7 @@ public final class SimulatedNode implements ClusterNode {
 
     /** Starts a member that is down. From then on it must not exit. */
     void startIfNeeded() {
-        if (isMember && !isRunning()) {
+        if (isMember && !cluster.hasNemesis() && !isRunning()) {
             if (disk().faults().flushesFailed()) {
                 disk().replace();
             }

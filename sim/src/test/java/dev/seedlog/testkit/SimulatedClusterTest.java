@@ -10,8 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClassWarmUp;
 import dev.seedlog.client.RecordCalls;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.scenario.Scenario;
+import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.simworld.SimWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,9 +102,44 @@ class SimulatedClusterTest {
                     "expected: orders-0 has a leader that serves, within 60 s",
                     "actual: the partition does not exist",
                     "seed 5",
-                    "node 1 is started",
-                    "node 1 is killed");
+                    "broker      started",
+                    "broker      killed");
         }
+    }
+
+    @Test
+    void theNemesisInjectsTheFaultsOfATestAndRestartsTheNodes() {
+        try (var cluster = simulated(5).brokers(3).topic("orders", 1, 3)
+                .faults("kill the leader of orders-0 at 20 s for 3 s").start()) {
+            var leader = cluster.leaderOf("orders", 0);
+            cluster.awaitUntil(() -> !leader.isRunning());
+            assertEquals(20, cluster.nowNanos() / 1_000_000_000);
+            leader.awaitServing();
+        }
+    }
+
+    @Test
+    void anExitThatNoFaultExcusesIsTheFirstViolationAtItsOwnTime() {
+        SimulatedCluster cluster = simulated(5).topic("orders", 1, 1).faults("kill node 1 at 2 s for 1 s").start();
+        cluster.node(1).config("node.id", "2").applyConfig();
+
+        Violation first = cluster.resultOf(() -> cluster.runFor(Duration.ofSeconds(15))).violations().get(0);
+
+        assertEquals("node-exit", first.kind());
+        assertEquals(Scope.of(Subject.node("broker")), first.scope());
+        assertEquals(3, first.nanos() / 1_000_000_000);
+    }
+
+    @Test
+    void aHotLoopFailsTheTest() {
+        try (var cluster = simulated(5).start()) {
+            spin(cluster.world());
+            assertSays(assertThrows(ClusterFailure.class, () -> cluster.runFor(Duration.ofSeconds(6))), "hot loop");
+        }
+    }
+
+    private static void spin(SimWorld world) {
+        world.in(100_000, () -> spin(world));
     }
 
     @Test

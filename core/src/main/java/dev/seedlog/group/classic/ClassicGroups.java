@@ -48,17 +48,16 @@ public final class ClassicGroups implements Groups {
     /**
      * Creates it without groups.
      *
-     * @param random generates member ids
      * @param sizes counts each change of a group
      */
-    public ClassicGroups(GroupConfig config, RandomSource random, MachineTimers<GroupRecord> timers,
+    public ClassicGroups(GroupConfig config, GroupEnv env, MachineTimers<GroupRecord> timers,
             GroupCoordinatorMetrics metrics, EntrySizes sizes) {
         this.config = config;
-        this.random = random;
+        this.random = env.random();
         this.timers = timers;
         groups = new GroupStore(sizes);
         describeGroups = new DescribeGroups(groups);
-        rebalance = new Rebalance(config, groups, timers);
+        rebalance = new Rebalance(config, groups, timers, env.probes());
         joinGroup = new JoinGroup(config, groups, rebalance);
         syncGroup = new SyncGroup(groups, rebalance, metrics);
         leaveGroup = new LeaveGroup(groups, rebalance);

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.DecisionBuilder;
@@ -38,8 +41,10 @@ final class Rebalance {
     private final GroupConfig config;
     private final GroupStore groups;
     private final MachineTimers<GroupRecord> timers;
+    private final Probes probes;
 
-    Rebalance(GroupConfig config, GroupStore groups, MachineTimers<GroupRecord> timers) {
+    Rebalance(GroupConfig config, GroupStore groups, MachineTimers<GroupRecord> timers, Probes probes) {
+        this.probes = probes;
         this.config = config;
         this.groups = groups;
         this.timers = timers;
@@ -226,14 +231,14 @@ final class Rebalance {
     }
 
     /** Logs a new generation when the decision is accepted. */
-    private static void log(ClassicGroup group, DecisionBuilder<GroupRecord> decision) {
+    private void log(ClassicGroup group, DecisionBuilder<GroupRecord> decision) {
         RebalanceReasons reasons = group.reasons();
         group.clearReasons();
         int generation = group.generation();
         int members = group.size();
         String protocol = group.protocol();
-        decision.change(() -> LOG.info("Group {}: generation {} -> {}, members {}, protocol {} ({})", group.id(),
-                generation - 1, generation, members, protocol == null ? "none" : protocol, reasons));
+        decision.change(() -> probes.report(LOG, new CoordinatorEvent.Rebalanced(Subject.group(group.id()), generation,
+                members, protocol == null ? "none" : protocol, reasons.toString())));
     }
 
     /** Removes the members that have not sent SyncGroup in time. */

@@ -1,10 +1,10 @@
 package dev.seedlog.group.machine;
 
-import dev.seedlog.env.RandomSource;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.classic.ClassicGroups;
+import dev.seedlog.group.classic.GroupEnv;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.group.classic.NameFilter;
 import dev.seedlog.group.offsets.GroupExpiration;
@@ -61,16 +61,15 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     /**
      * Creates it without groups.
      *
-     * @param random generates member ids
      * @param metrics counts the decisions, together with those of other partitions
      * @param sizes counts the groups and offsets in their budget; it is empty
      */
-    public GroupMachine(GroupConfig config, RandomSource random, GroupCoordinatorMetrics metrics, EntrySizes sizes) {
+    public GroupMachine(GroupConfig config, GroupEnv env, GroupCoordinatorMetrics metrics, EntrySizes sizes) {
         this.sizes = sizes;
         offsets = new OffsetStore(sizes);
         pending = new PendingOffsets(sizes);
         offsetFetch = new OffsetFetch(offsets, pending);
-        groups = new ClassicGroups(config, random, timers, metrics, sizes);
+        groups = new ClassicGroups(config, env, timers, metrics, sizes);
         offsetCommit = new OffsetCommit(config, metrics);
         expiration = new GroupExpiration(config, groups, offsets, pending, timers, metrics);
         budget = new GroupBudget(groups, offsets, sizes);

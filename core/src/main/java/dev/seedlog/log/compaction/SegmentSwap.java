@@ -2,6 +2,7 @@ package dev.seedlog.log.compaction;
 
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.Segment;
@@ -140,8 +141,8 @@ final class SegmentSwap {
         // The active segment is never compacted, so another one follows.
         List<Segment> segments = log.segments();
         long nextOffset = segments.get(segments.indexOf(cleaned) + 1).baseOffset();
-        LOGGER.info("Partition {}: compacted offsets {} to {}, {} -> {} bytes", log.partition(), cleaned.baseOffset(),
-                nextOffset - 1, replaced.stream().mapToLong(Segment::sizeBytes).sum(), cleaned.sizeBytes());
+        log.context().probes().report(LOGGER, new LogEvent.Compacted(log.partition(), cleaned.baseOffset(),
+                nextOffset - 1, replaced.stream().mapToLong(Segment::sizeBytes).sum(), cleaned.sizeBytes()));
     }
 
     /** Whether the log still has the compacted segment: a truncation or retention may have removed it. */

@@ -4,6 +4,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.log.LogLocation;
@@ -25,8 +26,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The logs of a shard in a log directory that another shard owns. The owner writes the checkpoints, so this class
@@ -34,7 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(DirectoryShare.class);
     /** The interval of the checkpoint that the owner writes most often. */
     private static final long REPORT_INTERVAL_NANOS = Nanos.ofSeconds(5);
 
@@ -248,6 +246,11 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     @Override
     public DirectoryHealth health() {
         return health;
+    }
+
+    @Override
+    public Probes probes() {
+        return context.probes();
     }
 
     @Override

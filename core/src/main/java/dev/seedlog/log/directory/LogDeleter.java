@@ -5,6 +5,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
@@ -62,11 +63,8 @@ public final class LogDeleter {
     void setAside(PartitionLog log, StrayReason reason) {
         close(log);
         String renamed = setAside(log.partition(), log.directory(), reason);
-        LOGGER.warn("The log of {} with topic id {} (offsets {} to {}) is set aside as {}: {}. To serve it again,"
-                + " stop the broker, correct partition.metadata and rename the directory back; its {} bytes may be the"
-                + " only copy of these records",
-                log.partition(), log.topicId(), log.logStartOffset(), log.logEndOffset(), renamed, reason,
-                log.sizeBytes());
+        context.probes().report(LOGGER, new LogEvent.SetAsideLog(log.partition(), log.topicId(), log.extent(), renamed,
+                reason.toString(), log.sizeBytes()));
     }
 
     private String setAside(TopicPartition partition, String directory, StrayReason reason) {

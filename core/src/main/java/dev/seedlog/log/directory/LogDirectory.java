@@ -9,7 +9,9 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskLock;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.TurnWrites;
@@ -213,8 +215,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         if (missing.isEmpty()) {
             return true;
         }
-        LOGGER.warn("{} has no log of {}, though its checkpoints know records of it: this broker registers as one that"
-                + " lost data", path, missing);
+        env.probes().report(LOGGER, new NodeEvent.FoundLogsMissing(path, List.copyOf(missing)));
         run.distrust();
         return false;
     }
@@ -540,5 +541,10 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     @Override
     public DirectoryHealth health() {
         return health;
+    }
+
+    @Override
+    public Probes probes() {
+        return context.probes();
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Probes;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.TurnWrites;
 import dev.seedlog.log.config.LogConfig;
@@ -27,6 +28,9 @@ public interface LogStore extends CleanerCheckpoints {
 
     /** Whether it is online, as this shard knows it. */
     DirectoryHealth health();
+
+    /** The probes of this shard. */
+    Probes probes();
 
     /** The queued writes of this shard's logs, for the end of each turn. */
     TurnWrites turnWrites();

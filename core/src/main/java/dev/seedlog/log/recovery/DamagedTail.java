@@ -3,6 +3,7 @@ package dev.seedlog.log.recovery;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.Segment;
@@ -125,12 +126,11 @@ final class DamagedTail {
     void announce(long endOffset, String problem) {
         if (setAsideBytes > 0) {
             log.context.probes().hit("log.recovery.set-aside");
-            LOGGER.warn("Log {} ends at offset {}, where {}. {} bytes of valid batches behind it are set aside in files"
-                    + " that end with {}: rename one to end with .log to read it with kafka-dump-log",
-                    log.directory, endOffset, problem, setAsideBytes, ending);
+            log.context.probes().report(LOGGER, new RecoveryEvent.SetAsideTail(log.partition, log.directory, endOffset,
+                    problem, setAsideBytes, ending));
         } else {
-            LOGGER.info("Log {} ends at offset {}, where {}; no valid batch follows", log.directory, endOffset,
-                    problem);
+            log.context.probes().report(LOGGER,
+                    new RecoveryEvent.FoundTornTail(log.partition, log.directory, endOffset, problem));
         }
     }
 }

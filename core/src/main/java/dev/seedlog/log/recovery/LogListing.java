@@ -1,6 +1,7 @@
 package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DirectoryEntry;
+import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.LeaderEpochs;
 import dev.seedlog.log.Manifest;
 import dev.seedlog.log.file.LogFileNames;
@@ -117,8 +118,8 @@ final class LogListing {
         if (baseOffsets.isEmpty() || baseOffsets.get(0) <= startOffset) {
             return;
         }
-        LOGGER.warn("Log {} begins at offset {}; its records from offset {} on are missing", log.directory,
-                baseOffsets.get(0), startOffset);
+        log.context.probes().report(LOGGER,
+                new RecoveryEvent.FoundStartMissing(log.partition, log.directory, baseOffsets.get(0), startOffset));
         log.context.probes().hit("log.recovery.beginning-lost");
         missing.from(startOffset);
         missingSegments.expectFirst(startOffset);

@@ -4,6 +4,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.LeaderEpochs;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.PartitionLog;
@@ -131,7 +132,8 @@ public final class LogRecovery {
     }
 
     private void fail(RuntimeException why) {
-        LOGGER.error("cannot load log {}: {}", log.directory, why.getMessage());
+        log.context.probes().report(LOGGER,
+                new RecoveryEvent.RecoveryFailed(log.partition, log.directory, why.getMessage()));
         failure = why;
         state = State.FAILED;
         segments.close();
@@ -250,9 +252,8 @@ public final class LogRecovery {
         ProducerReplay begun = new ProducerReplay(log.context, log.segments, log.contents.producers(), log.snapshots,
                 snapshotLimit, log.compactedBelow, log.logEndOffset);
         if (!checked.isEmpty() && log.logEndOffset > 0) {
-            LOGGER.info("Partition {}: recovered log from {} to {}; checked from offset {} on, replayed producers from"
-                    + " offset {} on", log.partition, log.logStartOffset, log.logEndOffset, checked.get(0).baseOffset(),
-                    begun.startOffset());
+            log.context.probes().report(LOGGER, new RecoveryEvent.Recovered(log.partition, log.logStartOffset,
+                    log.logEndOffset, checked.get(0).baseOffset(), begun.startOffset()));
         }
         return begun;
     }

@@ -2,6 +2,7 @@ package dev.seedlog.log.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentSummary;
@@ -88,8 +89,8 @@ final class MissingSegments {
             boolean isLast = before == log.segments.size() - 1;
             checkedUpTo = isLast ? Long.MAX_VALUE : log.segments.get(before + 1).baseOffset();
             if (isLast && base >= Math.max(log.logEndOffset, log.logStartOffset)) {
-                LOGGER.warn("Log {} ends at offset {}; its segment at offset {} is missing", log.directory,
-                        log.logEndOffset, base);
+                log.context.probes().report(LOGGER,
+                        new RecoveryEvent.FoundEndMissing(log.partition, log.directory, log.logEndOffset, base));
                 missing.vanished();
             } else if (!isLast && checkedUpTo > log.logStartOffset) {
                 long endBefore = log.segments.get(before).readNextOffset();

@@ -3,6 +3,7 @@ package dev.seedlog.log.recovery;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.event.RecoveryEvent;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.segment.Segment;
@@ -263,8 +264,8 @@ final class SegmentRecovery {
     private void discard(Segment segment, boolean startIsDoubtful) {
         if (startIsDoubtful && !missing.isTruncationPending() && segment.sizeBytes() > 0) {
             String ending = log.context.newStrayEnding(log.directory, "below-start");
-            LOGGER.warn("Log {} seems to begin behind {}, which is set aside under a name that ends with {}",
-                    log.directory, segment, ending);
+            log.context.probes().report(LOGGER,
+                    new RecoveryEvent.SetAsideSegment(log.partition, log.directory, segment.toString(), ending));
             segment.setAside(ending);
         } else {
             segment.delete();

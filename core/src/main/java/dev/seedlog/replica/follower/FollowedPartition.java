@@ -3,6 +3,7 @@ package dev.seedlog.replica.follower;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RangeRepair;
@@ -322,7 +323,7 @@ public final class FollowedPartition {
             log.highWatermark(committedEnd);
         }
         if (state == PartitionFetchState.FETCHING && leaderStartOffset > log.logStartOffset()) {
-            log.deleteRecordsBefore(Math.min(leaderStartOffset, log.highWatermark()));
+            log.deleteRecordsBefore(Math.min(leaderStartOffset, log.highWatermark()), DeletionCause.START_OF_SOURCE);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -289,7 +290,8 @@ final class ReplicaFetcher {
         if (data.records() instanceof Payload.Bytes bytes && bytes.sizeBytes() > 0) {
             String problem = partition.append(bytes.slice(), GapsField.in(data.unknownTaggedFields()));
             if (problem != null) {
-                LOG.error("Partition {}: rejected records from its leader: {}", partition, problem);
+                env.probes().report(LOG,
+                        new ReplicaEvent.RejectedFetch(partition.log().partition(), partition.leaderEpoch(), problem));
                 backOff(partition, problem);
                 return;
             }
@@ -344,7 +346,8 @@ final class ReplicaFetcher {
     }
 
     private void unusable(FollowedPartition partition, LogDirectoryOffline problem) {
-        LOG.warn("Partition {}: stopped fetching: {}", partition, problem.getMessage());
+        env.probes().report(LOG, new ReplicaEvent.StoppedFetching(partition.log().partition(), partition.leaderEpoch(),
+                problem.getMessage()));
         if (partition.state() != PartitionFetchState.FAILED) {
             partition.become(PartitionFetchState.FAILED);
         }

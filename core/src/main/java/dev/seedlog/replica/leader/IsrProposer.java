@@ -2,6 +2,7 @@ package dev.seedlog.replica.leader;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -34,9 +35,8 @@ final class IsrProposer {
 
     /** Proposes an ISR with other members. */
     void proposeChange(List<BrokerState> isr) {
-        LOG.info("Partition {}: leader {} proposes ISR {} -> {}, log from {} to {}, high watermark {}", log.partition(),
-                context.brokerId(), replicas().committed(), replicas().proposed(), log.logStartOffset(),
-                log.logEndOffset(), log.highWatermark());
+        log.probes().report(LOG, new ReplicaEvent.ProposedIsr(log.partition(), context.brokerId(),
+                replicas().committed(), requireNonNull(replicas().proposed()), log.extent()));
         propose(isr);
     }
 

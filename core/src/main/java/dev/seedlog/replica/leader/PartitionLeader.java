@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
@@ -321,7 +323,7 @@ public final class PartitionLeader extends ServedPartition {
      * @throws LogDirectoryOffline if the log's directory is offline
      */
     public void deleteRecordsBefore(long offset) {
-        log.deleteRecordsBefore(offset);
+        log.deleteRecordsBefore(offset, DeletionCause.DELETE_RECORDS);
         context.moved().accept(log);
     }
 
@@ -385,8 +387,8 @@ public final class PartitionLeader extends ServedPartition {
     public boolean update(PartitionImage image) {
         boolean isNewEpoch = image.leaderEpoch() > leaderEpoch();
         if (isNewEpoch) {
-            LOG.info("Partition {}: leader {} enters epoch {}", log.partition(), context.brokerId(),
-                    image.leaderEpoch());
+            log.probes().report(LOG,
+                    new ReplicaEvent.StayedLeader(log.partition(), context.brokerId(), image.leaderEpoch()));
             enterEpoch(image.leaderEpoch());
             begin(image);
         } else {

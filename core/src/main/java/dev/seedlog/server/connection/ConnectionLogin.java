@@ -8,6 +8,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.SaslLogin;
@@ -221,8 +222,7 @@ final class ConnectionLogin implements SaslLogin {
     }
 
     private void fail(String why, Runnable respond) {
-        host.logRejection("Login of a client from " + connection.remote().host() + " on listener "
-                + connection.listenerName() + " failed: " + why);
+        host.report(new AccessEvent.LoginFailed(connection.remote().host(), connection.listenerName(), why));
         connection.metrics().logins().failed(principal != null);
         state = LoginState.FAILED;
         exchange = null;

@@ -11,6 +11,7 @@ import dev.seedlog.env.Listener;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.memory.MemoryBudget;
@@ -288,6 +289,13 @@ public final class ConnectionManager {
     /** Logs a mistake of a client, or an attack. */
     void logRejection(String event) {
         rejected.add(nanoTime(), event, "");
+    }
+
+    void report(AccessEvent.LoginFailed login) {
+        if (rejected.add(nanoTime(), "Login of a client from " + login.host() + " on listener " + login.listener()
+                + " failed: " + login.reason(), "")) {
+            env.probes().happened(login);
+        }
     }
 
     void logEviction(String user, String host, long bytes) {

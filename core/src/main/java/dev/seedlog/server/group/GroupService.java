@@ -7,12 +7,12 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.InternalTopics;
-import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
+import dev.seedlog.group.classic.GroupEnv;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.UserBudget;
@@ -52,9 +52,9 @@ public final class GroupService implements BrokerService {
         budget = shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
                 HeapShare.GROUPS);
         GroupConfig groupConfig = groupConfig(config);
-        RandomSource random = env.random().fork("groups");
+        GroupEnv groupEnv = new GroupEnv(env.random().fork("groups"), env.probes());
         coordinators = shard.startCoordinators(TOPIC, budget,
-                () -> new GroupMachine(groupConfig, random, coordinatorMetrics, new EntrySizes(budget)),
+                () -> new GroupMachine(groupConfig, groupEnv, coordinatorMetrics, new EntrySizes(budget)),
                 new GroupRecordCodec(), logSettings(config));
         groupMetrics = new GroupMetrics(coordinators,
                 new EndOffsets(shard.replicas(), shard.metadata(), shard.brokers(), env.timers()),

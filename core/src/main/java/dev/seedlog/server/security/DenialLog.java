@@ -2,6 +2,8 @@ package dev.seedlog.server.security;
 
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.Principal;
@@ -16,17 +18,23 @@ final class DenialLog {
     private static final int LONGEST_NAME = 256;
 
     private final Clock clock;
+    private final Probes probes;
     private final RepeatedEvents denials = new RepeatedEvents(LOG::info);
 
-    DenialLog(Clock clock) {
+    DenialLog(Clock clock, Probes probes) {
+        this.probes = probes;
         this.clock = clock;
     }
 
     void add(RequestContext context, AclOperation operation, ResourceType type, String name) {
         Principal principal = context.client().requirePrincipal();
-        denials.add(clock.nanoTime(), "Denied " + operation + " on " + type + " " + printable(name) + " to "
-                + principal.type() + ":" + principal.name() + " from " + context.client().address().host(),
-                " (" + context.api() + " of client " + printable(String.valueOf(context.clientId())) + ")");
+        AccessEvent.Denied denied = new AccessEvent.Denied(context.api(), operation, type + " " + printable(name),
+                principal.type() + ":" + principal.name());
+        if (denials.add(clock.nanoTime(), "Denied " + operation + " on " + denied.resource() + " to " + denied.user()
+                + " from " + context.client().address().host(),
+                " (" + denied.api() + " of client " + printable(String.valueOf(context.clientId())) + ")")) {
+            probes.happened(denied);
+        }
     }
 
     /** A text of the client without line breaks and of limited length, so that it cannot forge log lines. */

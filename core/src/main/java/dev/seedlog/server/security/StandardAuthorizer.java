@@ -3,6 +3,7 @@ package dev.seedlog.server.security;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.Clock;
+import dev.seedlog.env.Probes;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataView;
@@ -46,22 +47,24 @@ public final class StandardAuthorizer implements Authorizer {
      * @param allowsWithoutAcl {@code allow.everyone.if.no.acl.found}
      */
     public StandardAuthorizer(MetadataView metadata, Set<String> superUsers, boolean allowsWithoutAcl, Clock clock,
+            Probes probes,
             MemoryBudget budget) {
         this.memory = new DecisionMemory(budget, clients::clear);
         this.metadata = metadata;
         this.superUsers = new TreeSet<>(superUsers);
         this.allowsWithoutAcl = allowsWithoutAcl;
-        this.denials = new DenialLog(clock);
+        this.denials = new DenialLog(clock, probes);
     }
 
     /**
      * The authorizer in a node's configuration. Without {@code authorizer.class.name}, every client may do everything.
      */
-    public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock, MemoryBudget budget) {
+    public static Authorizer of(NodeConfig node, MetadataView metadata, Clock clock, Probes probes,
+            MemoryBudget budget) {
         return node.config().getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? NONE
                 : new StandardAuthorizer(metadata, node.superUsers(),
                         Boolean.parseBoolean(node.config().getString(BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND)),
-                        clock, budget);
+                        clock, probes, budget);
     }
 
     @Override

@@ -5,8 +5,10 @@ import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.metric.TrafficMeter;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireFormatException;
@@ -37,6 +39,7 @@ public final class RequestChannel {
     private final TrafficMeter traffic;
     private final Connection connection;
     private final FrameAssembler frames;
+    private final Probes probes;
     private final Timer timeout;
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final WireReader reader = new WireReader();
@@ -59,6 +62,7 @@ public final class RequestChannel {
         this.clientId = clientId;
         this.listener = listener;
         this.traffic = listener.traffic();
+        this.probes = env.probes();
         this.timeout = env.timers().create("request timeout", this::onTimeout);
         this.connection = env.network().connect(to, new Handler());
         this.frames = new FrameAssembler(connection, buffers, largestResponseBytes, new Responses());
@@ -167,7 +171,7 @@ public final class RequestChannel {
     }
 
     private void onTimeout() {
-        LOG.info("Closing the connection to {}: {} timed out", connection.remote(), pending.peek().api);
+        probes.report(LOG, new NodeEvent.RequestTimedOut(connection.remote(), pending.peek().api));
         close(CloseReason.IDLE);
     }
 

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.EpochEntry;
 import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogRead;
@@ -467,7 +468,7 @@ class LogCleanerTest {
         }
         awaitCompaction();
         OngoingCompaction first = LogInternals.compaction(compacted.log);
-        compacted.log.deleteRecordsBefore(90);
+        compacted.log.deleteRecordsBefore(90, DeletionCause.DELETE_RECORDS);
         for (int i = 0; LogInternals.compaction(compacted.log) == first; i++) {
             assertTrue(i < 1_000, "the compaction does not end");
             compacted.turn();

@@ -13,6 +13,7 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -112,7 +113,7 @@ class DirectoryShareTest {
     void theOwnersCheckpointCoversTheShare() {
         PartitionLog log = withRecords();
         log.highWatermark(3);
-        log.deleteRecordsBefore(2);
+        log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         world.turns(10);
         assertEquals(2, world.directory.hintsFor(THEIRS).logStartOffset());
     }
@@ -135,7 +136,7 @@ class DirectoryShareTest {
     void aLogThatIsDeletedIsForgottenByTheOwner() {
         PartitionLog log = withRecords();
         log.highWatermark(3);
-        log.deleteRecordsBefore(2);
+        log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         world.turns(10);
         share.delete(log);
         assertEquals(0, world.directory.hintsFor(THEIRS).logStartOffset());

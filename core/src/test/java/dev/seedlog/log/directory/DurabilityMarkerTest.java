@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
@@ -198,7 +199,7 @@ class DurabilityMarkerTest {
 
     private PartitionLog beginningAtOffsetTwo() {
         PartitionLog log = writtenAndFlushed();
-        log.deleteRecordsBefore(2);
+        log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         world.directory.checkpoint(failure -> {});
         world.turns(5);
         return log;
@@ -325,7 +326,7 @@ class DurabilityMarkerTest {
         world.directory.checkpoint(failure -> {});
         world.turns(5);
         byte[] old = disk.content(LogWorld.PATH + "/" + LogFileNames.LOG_STARTS);
-        log.deleteRecordsBefore(2);
+        log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         world.turns(5);
         LogWorld.append(log, Batches.at(1_000).records(1, 10), 0);
         log.requestFlush();

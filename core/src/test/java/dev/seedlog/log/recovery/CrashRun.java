@@ -9,6 +9,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
@@ -181,7 +182,8 @@ final class CrashRun {
                 log.highWatermark(log.flushedEndOffset());
                 if (random.nextInt(3) == 0) {
                     log.deleteRecordsBefore(log.logStartOffset()
-                            + random.nextInt((int) (log.highWatermark() - log.logStartOffset()) + 1));
+                            + random.nextInt((int) (log.highWatermark() - log.logStartOffset()) + 1),
+                            DeletionCause.DELETE_RECORDS);
                     totals.startsMoved++;
                 } else {
                     log.applyRetention();

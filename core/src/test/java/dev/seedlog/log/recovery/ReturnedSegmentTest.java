@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogInternals;
 import dev.seedlog.log.LogWorld;
@@ -39,7 +40,7 @@ class ReturnedSegmentTest {
         long start = LogInternals.segments(log).get(2).baseOffset();
         byte[] returned = disk.content(file(log, 0, LogFileNames.LOG));
         log.highWatermark(end);
-        log.deleteRecordsBefore(start);
+        log.deleteRecordsBefore(start, DeletionCause.DELETE_RECORDS);
         boolean[] durable = new boolean[1];
         world.directory.checkpoint(log.partition(), log.checkpointedOffsets(), failure -> durable[0] = true);
         world.turns(10);
@@ -72,7 +73,7 @@ class ReturnedSegmentTest {
         world.turns(1);
         byte[] restored = disk.content(file(log, 0, LogFileNames.LOG));
         log.highWatermark(4);
-        log.deleteRecordsBefore(2);
+        log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         log.requestFlush();
         world.turns(20);
         assertEquals(2, log.segmentCount());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.LogWorld;
@@ -118,7 +119,7 @@ class FollowedPartitionTest {
     void aLogThatEndsBeforeTheLeadersStartRestartsThere() {
         one.lead(0).append(2, 2, 2);
         one.log.highWatermark(6);
-        one.log.deleteRecordsBefore(4);
+        one.log.deleteRecordsBefore(4, DeletionCause.DELETE_RECORDS);
         other.follow(0).fetch(one, 1_000);
         assertEquals(4, other.log.logStartOffset());
         other.catchUp(one);
@@ -130,7 +131,7 @@ class FollowedPartitionTest {
     void aFollowerCopiesTheWholeBatchThatContainsTheLeadersStart() {
         one.lead(0).append(4, 2);
         one.log.highWatermark(6);
-        one.log.deleteRecordsBefore(2);
+        one.log.deleteRecordsBefore(2, DeletionCause.DELETE_RECORDS);
         other.follow(0).fetch(one, 1_000);
         other.fetch(one, 1_000);
         other.fetch(one, 1_000);
@@ -147,7 +148,7 @@ class FollowedPartitionTest {
         one.append(1, 2);
         other.lead(1).append(1);
         other.log.highWatermark(3);
-        other.log.deleteRecordsBefore(3);
+        other.log.deleteRecordsBefore(3, DeletionCause.DELETE_RECORDS);
         other.applyLeaderOffsets();
         one.follow(1).catchUp(other);
         assertEquals(3, one.log.logEndOffset());
@@ -165,7 +166,7 @@ class FollowedPartitionTest {
         one.append(2);
         other.lead(1).append(4);
         other.log.highWatermark(6);
-        other.log.deleteRecordsBefore(4);
+        other.log.deleteRecordsBefore(4, DeletionCause.DELETE_RECORDS);
         FollowedLog heir = new FollowedLog().follow(1);
         heir.catchUp(other);
         one.follow(2).catchUp(heir.lead(2).append(1));
@@ -188,7 +189,7 @@ class FollowedPartitionTest {
         one.lead(0).append(2, 2);
         one.log.highWatermark(4);
         other.follow(0).catchUp(one);
-        one.log.deleteRecordsBefore(3);
+        one.log.deleteRecordsBefore(3, DeletionCause.DELETE_RECORDS);
         other.fetch(one, 1_000);
         assertEquals(3, other.log.logStartOffset());
     }

@@ -33,8 +33,9 @@ public final class RepeatedEvents {
      *
      * @param event the text by which repetitions are recognized
      * @param details the end of the line, which may differ between repetitions
+     * @return whether it was logged
      */
-    public void add(long nowNanos, String event, String details) {
+    public boolean add(long nowNanos, String event, String details) {
         if (nowNanos >= periodEndNanos) {
             endPeriod();
             periodEndNanos = nowNanos + PERIOD_NANOS;
@@ -44,9 +45,11 @@ public final class RepeatedEvents {
         } else if (repetitions.size() < MAX_LINES) {
             repetitions.put(event, 0);
             log.accept(event + details);
+            return true;
         } else {
             omitted++;
         }
+        return false;
     }
 
     private void endPeriod() {

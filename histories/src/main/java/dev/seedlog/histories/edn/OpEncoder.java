@@ -1,5 +1,6 @@
 package dev.seedlog.histories.edn;
 
+import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Keyword;
 import dev.seedlog.histories.Mop;
@@ -81,7 +82,13 @@ final class OpEncoder {
                     .put("idempotent?", profile.idempotent())
                     .put("ordered?", profile.ordered());
         } else if (value instanceof Seen seen) {
-            return new Fields().put("anomaly", new Keyword(seen.anomaly())).put("what", seen.what());
+            Fields fields = new Fields().put("anomaly", new Keyword(seen.anomaly())).put("what", seen.what());
+            if (!seen.about().isEmpty()) {
+                Map<Keyword, String> about = new LinkedHashMap<>();
+                seen.about().forEach((kind, name) -> about.put(new Keyword(kind), name));
+                fields.put("about", about);
+            }
+            return seen.offset() == Finding.NO_OFFSET ? fields : fields.put("offset", seen.offset());
         }
         throw new IllegalStateException("a value without a shape: " + value);
     }

@@ -1,6 +1,7 @@
 package dev.seedlog.histories.edn;
 
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.OpValue;
@@ -10,7 +11,9 @@ import dev.seedlog.histories.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Converts parsed values to the type that the function of their operation needs. */
@@ -194,8 +197,12 @@ final class ValueDecoder {
     }
 
     private static OpValue seen(@Nullable Object value) {
-        Map<?, ?> map = Shape.fields(value, "the value", "anomaly", "what");
+        Map<?, ?> map = Shape.fields(value, "the value", "anomaly", "what", "about", "offset");
+        Map<String, String> about = new TreeMap<>();
+        Shape.map(Objects.requireNonNullElse(Shape.fieldOrNil(map, "about"), Map.of()), ":about").forEach((kind,
+                name) -> about.put(Shape.keyword(kind, "a key of :about"), Shape.string(name, "a value of :about")));
         return new Seen(Shape.keyword(Shape.field(map, "anomaly"), ":anomaly"),
-                Shape.string(Shape.field(map, "what"), ":what"));
+                Shape.string(Shape.field(map, "what"), ":what"), about,
+                Shape.numberOrNil(Shape.fieldOrNil(map, "offset"), Finding.NO_OFFSET, ":offset"));
     }
 }

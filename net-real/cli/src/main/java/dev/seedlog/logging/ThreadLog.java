@@ -3,7 +3,7 @@ package dev.seedlog.logging;
 import org.slf4j.event.Level;
 
 /**
- * The time and node in the log lines of a thread, for simulated runs. It also receives the lines from level INFO on,
+ * The time and node in the log lines of a thread, for simulated runs. A test can also collect the lines from level INFO on,
  * whether they are printed or not.
  */
 public interface ThreadLog {
@@ -15,8 +15,11 @@ public interface ThreadLog {
     String node();
 
     /** Whether it receives the lines of a logger that are not printed. Others then cost nothing. */
-    boolean collects(String loggerName);
+    default boolean collects(String loggerName) {
+        return false;
+    }
 
     /** Receives a line. */
-    void onLine(Level level, String loggerName, String message);
+    default void onLine(Level level, String loggerName, String message) {
+    }
 }

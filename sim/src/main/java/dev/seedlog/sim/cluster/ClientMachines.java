@@ -23,13 +23,14 @@ public final class ClientMachines {
     }
 
     /** Starts a client on a new machine. */
-    public void start(String name, NodeProgram program) {
+    public SimNode start(String name, NodeProgram program) {
         SimNode machine = world.node(name);
         all.add(machine);
         machine.start(1, program);
         if (program instanceof KillableProgram client) {
             killable.put(machine, client);
         }
+        return machine;
     }
 
     /** All machines, in the order of their start. The list grows when a client starts. */

@@ -117,14 +117,4 @@ public final class CommittedMetadata implements QuorumObserver {
         return topic == null ? Uuid.ZERO : topic.id();
     }
 
-    /** The partitions without a leader, with their replicas. */
-    public List<String> withoutLeader() {
-        List<String> found = new ArrayList<>();
-        newest.topics().byId().forEach((id, topic) -> topic.partitions().forEach((number, partition) -> {
-            if (!partition.hasLeader()) {
-                found.add(topic.name() + "-" + number + " " + partition);
-            }
-        }));
-        return found;
-    }
 }

@@ -58,7 +58,8 @@ public record RunSettings(
         return new RunSettings(fewer, features, world, durationNanos, beyondBudget);
     }
 
-    RunSettings withWorld(SimOptions other) {
+    /** These settings with other speeds. */
+    public RunSettings withWorld(SimOptions other) {
         return new RunSettings(node, features, other, durationNanos, beyondBudget);
     }
 

@@ -15,7 +15,6 @@ import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.Target;
 import dev.seedlog.sim.report.MissedFault;
 import dev.seedlog.sim.report.Totals;
-import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
@@ -23,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of a {@link Plan}, and ends them. All random details of a fault come from its own variant, so they
@@ -57,7 +55,8 @@ public final class Nemesis {
      * @param clients the machines of all clients; more may be started
      */
     public Nemesis(
-            SimWorld world, ServerCluster cluster, ClientMachines clients, Plan plan, Recorder recorder,
+            SimWorld world, ServerCluster cluster, ClientMachines clients, Plan plan, FaultBudget budget,
+            Recorder recorder,
             Totals totals) {
         this.faults = plan.faults();
         this.cluster = cluster;
@@ -65,7 +64,7 @@ public final class Nemesis {
         this.site = new FaultSite(world, cluster.machines(), clients.all(), new Episodes(world, totals));
         this.events = new ClusterEvents(world);
         this.targets = new TargetResolver(cluster, clients, events);
-        MachineFaults machines = new MachineFaults(cluster, site.episodes(), new FaultBudget(cluster, plan), totals);
+        MachineFaults machines = new MachineFaults(cluster, site.episodes(), budget, totals);
         cluster.nodes().forEach(server -> nodes.add(NodeFaults.of(server, site, machines, recorder)));
         this.metadataDamage = new MetadataDamage(site, plan);
         this.clocks = new ClockFaults(site);
@@ -106,7 +105,6 @@ public final class Nemesis {
     }
 
     private FaultOutcome inject(Scheduled fault, SimNode machine) {
-        nodes.forEach(node -> node.operator().watch());
         RandomSource random = new SeededRandom(fault.variant()).fork(fault.kind().id());
         long nanos = Nanos.ofMillis(fault.durationMs());
         return switch (fault.kind()) {
@@ -197,13 +195,9 @@ public final class Nemesis {
         countLasting();
     }
 
-    /** The violation that was found during the faults. */
-    public @Nullable Violation gaveUp() {
-        Violation found = null;
-        for (NodeFaults node : nodes) {
-            found = found != null ? found : node.operator().gaveUp();
-        }
-        return found;
+    /** Judges the end of a node's process: only a fault excuses an exit with an error. */
+    public void onEnded(ServerNode server) {
+        node(server.node()).operator().judgeExit();
     }
 
     private void countLasting() {

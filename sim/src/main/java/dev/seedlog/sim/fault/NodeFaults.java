@@ -19,7 +19,7 @@ public record NodeFaults(Operator operator, ProcessFaults processes, ServerDiskF
     /** Creates the faults of a node. */
     public static NodeFaults of(ServerNode server, FaultSite site, MachineFaults machines,
             Recorder recorder) {
-        Operator operator = new Operator(server, site, machines.budget());
+        Operator operator = new Operator(server, site, machines.budget(), recorder);
         LogDamage damage = new LogDamage(site, server, operator, recorder, machines.budget());
         operator.beforeStart(damage::beforeStart);
         return new NodeFaults(operator, new ProcessFaults(site, server, operator, machines),

@@ -3,12 +3,12 @@ package dev.seedlog.sim.fault;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.report.Violation;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts a stopped node, replaces disks after failed flushes, and detects whether the node has stopped without a
@@ -24,13 +24,14 @@ public final class Operator {
     private final ServerNode server;
     private final FaultSite site;
     private final FaultBudget budget;
+    private final Recorder recorder;
     private long errorsAtStart;
     private long startedAtNanos;
-    private int judgedIncarnation;
-    private @Nullable Violation gaveUp;
+
     private Runnable beforeStart = () -> {};
 
-    Operator(ServerNode server, FaultSite site, FaultBudget budget) {
+    Operator(ServerNode server, FaultSite site, FaultBudget budget, Recorder recorder) {
+        this.recorder = recorder;
         this.server = server;
         this.site = site;
         this.budget = budget;
@@ -43,7 +44,6 @@ public final class Operator {
 
     /** Starts the node if it is stopped. After a failed flush, the disk is replaced first. */
     void start() {
-        watch();
         if (!node().running()) {
             beforeStart.run();
             if (disk().faults().flushesFailed()) {
@@ -73,21 +73,19 @@ public final class Operator {
         return disk().faults().failed() > errorsAtStart;
     }
 
-    /** Checks whether the node has stopped without a reason. */
-    void watch() {
+    /** Checks that the process, which has just ended, had a reason to. */
+    void judgeExit() {
         SimNode node = node();
-        if (node.running() || node.fatalReason() == null || node.incarnation() == judgedIncarnation) {
+        if (node.fatalReason() == null) {
             return;
         }
-        judgedIncarnation = node.incarnation();
+
         // The node may have been killed while it was stopping by itself.
         boolean excused = (diskFailed() || foundNoController())
                 && (node.exitStatus() == FAILURE_STATUS || node.exitStatus() == KILLED_STATUS);
-        if (!excused && gaveUp == null) {
-            gaveUp = new Violation("node-exit", "the node stopped with status " + node.exitStatus() + ": "
-                    + node.fatalReason(), site.world().nowNanos(),
-                    List.of("its start number " + node.incarnation() + ", errors of its disk since then: "
-                            + (disk().faults().failed() - errorsAtStart)));
+        if (!excused) {
+            recorder.broken("node-exit", Scope.of(Subject.node(node.name())),
+                    node + " stopped with status " + node.exitStatus() + ": " + node.fatalReason());
         }
     }
 
@@ -96,12 +94,6 @@ public final class Operator {
         return requireNonNull(node().fatalReason())
                 .contains(BrokerConfigKeys.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS.name())
                 && site.world().nowNanos() - startedAtNanos > REGISTRATION_NANOS;
-    }
-
-    /** The violation if the node has stopped without a reason. */
-    @Nullable Violation gaveUp() {
-        watch();
-        return gaveUp;
     }
 
     private SimNode node() {

@@ -160,7 +160,6 @@ final class ServerDiskFaults {
             episode.end();
         }
         if (failed) {
-            operator.watch();
             bringDown();
         }
     }

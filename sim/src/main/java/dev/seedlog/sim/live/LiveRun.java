@@ -20,6 +20,7 @@ import dev.seedlog.sim.draw.WorkloadDraw;
 import dev.seedlog.sim.workload.ClientPrograms;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.history.WorkCounts;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
@@ -226,7 +227,7 @@ public final class LiveRun implements NodeProgram {
                 }
                 become(next);
             } else if (env.clock().nanoTime() - stateNanos > PATIENCE_NANOS) {
-                requireRecorder().broken("no-progress", "after the work had ended: " + missing);
+                requireRecorder().broken("no-progress", Scope.CLUSTER, "after the work had ended: " + missing);
                 become(State.OVER);
             }
         }

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * The committed records of a partition. A record is added as soon as a broker reports it as committed or a client reads
@@ -31,7 +30,7 @@ final class CommittedLog {
      *
      * @param mayReplace whether committed records may be lost, and replaced in later epochs
      */
-    void commit(ReplicaLog replica, long highWatermark, boolean mayReplace, Consumer<String> wrong) {
+    void commit(ReplicaLog replica, long highWatermark, boolean mayReplace, Differences wrong) {
         replica.records().headMap(highWatermark).forEach((offset, record) -> {
             commit(offset, record, mayReplace, wrong);
             if (offset >= endOffset && record.kind().isMarker()) {
@@ -44,7 +43,7 @@ final class CommittedLog {
     }
 
     /** Adds one committed record. */
-    void commit(long offset, Entry record, boolean mayReplace, Consumer<String> wrong) {
+    void commit(long offset, Entry record, boolean mayReplace, Differences wrong) {
         Entry known = records.put(offset, record);
         if (known != null && (!mayReplace || known.epoch() == record.epoch())) {
             compare(offset, known, record, wrong);
@@ -58,14 +57,15 @@ final class CommittedLog {
     }
 
     /** Checks that a replica has all committed records from the log start offset on, or those that compaction keeps. */
-    void checkComplete(ReplicaLog replica, boolean compacted, Consumer<String> wrong) {
+    void checkComplete(ReplicaLog replica, boolean compacted, Differences wrong) {
         Set<Long> kept = compacted ? keptByCompaction() : records.keySet();
         records.tailMap(startOffset).forEach((offset, record) -> {
             if (replica.records().containsKey(offset)) {
                 compare(offset, record, replica.records().get(offset), wrong);
             } else if (offset >= replica.endOffset() || kept.contains(offset)) {
-                wrong.accept("lacks offset " + offset + ", committed in epoch " + record.epoch() + "; its log ends at "
-                        + replica.endOffset() + ", the committed log at " + endOffset);
+                wrong.add(offset,
+                        "lacks offset " + offset + ", committed in epoch " + record.epoch() + "; its log ends at "
+                                + replica.endOffset() + ", the committed log at " + endOffset);
             }
         });
     }
@@ -90,9 +90,9 @@ final class CommittedLog {
         return kept;
     }
 
-    private static void compare(long offset, Entry known, Entry other, Consumer<String> wrong) {
+    private static void compare(long offset, Entry known, Entry other, Differences wrong) {
         if (!known.equals(other)) {
-            wrong.accept("has another record at offset " + offset + ", of epoch " + other.epoch()
+            wrong.add(offset, "has another record at offset " + offset + ", of epoch " + other.epoch()
                     + ", than the one that was committed in epoch " + known.epoch());
         }
     }

@@ -9,8 +9,10 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Detects hot loops: a run fails if it has more events or messages than its workload explains, for example because a
@@ -39,6 +41,7 @@ public final class EventRate {
     private final double eventsOfProcess;
     private final double eventsOfRetries;
     private final Map<SimNode, Long> turns = new HashMap<>();
+    private final Set<SimNode> unplanned = new HashSet<>();
     private long events;
     private long messages;
 
@@ -67,8 +70,14 @@ public final class EventRate {
         world.in(WINDOW_NANOS, this::look);
     }
 
+    /** Declares a client that is in no plan. Each of its turns explains a request to every node. */
+    public void addUnplanned(SimNode client) {
+        unplanned.add(client);
+    }
+
     private void look() {
-        long max = Math.round(world.nodes().size() * eventsOfProcess + eventsOfRetries);
+        long ofUnplanned = EVENTS_OF_A_REQUEST * unplanned.stream().mapToLong(this::turnRate).sum();
+        long max = Math.round(world.nodes().size() * (eventsOfProcess + ofUnplanned) + eventsOfRetries);
         check("events", perSecond(countedEvents() - events), max);
         check("messages", perSecond(world.messages() - messages), max / EVENTS_OF_A_MESSAGE);
         events = countedEvents();

@@ -7,13 +7,12 @@ import dev.seedlog.simworld.SimDisk;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Compares the indexes of each segment on a simulated disk with its batches. Lookups with wrong entries may skip
  * records. The newest entries of an active segment are not on the disk.
  */
-record IndexCheck(SimDisk disk, String directory, Consumer<String> wrong) {
+record IndexCheck(SimDisk disk, String directory, Differences wrong) {
 
     /** Describes the wrong entries of a segment's indexes to {@code wrong}. */
     void check(long baseOffset) {
@@ -32,14 +31,14 @@ record IndexCheck(SimDisk disk, String directory, Consumer<String> wrong) {
             long offset = baseOffset + index.getInt();
             long position = index.getInt();
             if (positions.getOrDefault(offset, -1L) != position) {
-                wrong.accept("has offset " + offset + " at the wrong position " + position + " in an index");
+                wrong.add(offset, "has offset " + offset + " at the wrong position " + position + " in an index");
             }
         }
         for (ByteBuffer index = read(baseOffset, LogFileNames.TIME_INDEX); index.hasRemaining();) {
             long timestampMs = index.getLong();
             long offset = baseOffset + index.getInt();
             if (timestamps.getOrDefault(offset, -1L) != timestampMs) {
-                wrong.accept("has a time index with timestamp " + timestampMs + " up to offset " + offset
+                wrong.add(offset, "has a time index with timestamp " + timestampMs + " up to offset " + offset
                         + ", where another one is the largest");
             }
         }

@@ -3,9 +3,11 @@ package dev.seedlog.sim.oracle;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionRecordCodec;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,30 +91,35 @@ final class MarkerCheck {
         Stream.concat(written.keySet().stream(), decided.keySet().stream()).distinct().forEach(writer -> {
             List<Marker> found = written.getOrDefault(writer, List.of());
             List<Marker> expected = decided.getOrDefault(writer, List.of());
-            String difference =
-                    recorder.isTransactional(writer.partition.topic()) ? difference(writer, found, expected) : null;
-            if (difference != null) {
-                recorder.broken("wrong-marker", writer.partition + " " + difference);
+            if (recorder.isTransactional(writer.partition.topic())) {
+                compare(writer, found, expected, (marker, what) -> recorder.broken("wrong-marker",
+                        Scope.of(Subject.of(writer.partition),
+                                Subject.producer(writer.producerId, marker.producerEpoch)),
+                        writer.partition + " " + what));
             }
         });
     }
 
     /**
-     * Describes the first marker that differs from the expected ones; null if there is none. Each that is missing uses
-     * up a marker without a producer.
+     * Reports the first marker that differs from the expected ones. Each that is missing uses up a marker without a
+     * producer.
      */
-    private @Nullable String difference(Writer writer, List<Marker> found, List<Marker> expected) {
+    private void compare(Writer writer, List<Marker> found, List<Marker> expected, BiConsumer<Marker, String> wrong) {
         List<Boolean> unused = withoutProducer.getOrDefault(writer.partition, new ArrayList<>());
         int matched = 0;
         for (Marker marker : expected) {
             if (matched < found.size() && found.get(matched).equals(marker)) {
                 matched++;
             } else if (!unused.remove(Boolean.valueOf(marker.isCommit))) {
-                return "lacks the " + marker.describe(writer) + ", which its coordinator decided"
-                        + (matched < found.size() ? "; instead it has the " + found.get(matched).describe(writer) : "");
+                wrong.accept(marker, "lacks the " + marker.describe(writer) + ", which its coordinator decided"
+                        + (matched < found.size() ? "; instead it has the " + found.get(matched).describe(writer)
+                                : ""));
+                return;
             }
         }
-        return matched == found.size() ? null
-                : "has the " + found.get(matched).describe(writer) + ", which its coordinator did not decide";
+        if (matched < found.size()) {
+            wrong.accept(found.get(matched),
+                    "has the " + found.get(matched).describe(writer) + ", which its coordinator did not decide");
+        }
     }
 }

@@ -1,6 +1,8 @@
 package dev.seedlog.sim.oracle;
 
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.MemoryObserver;
 import dev.seedlog.simworld.SimNode;
 
@@ -19,10 +21,12 @@ public final class MemoryWatch implements MemoryObserver {
     public void memoryChecked(SimNode node, long excessBytes, long leakedBytes) {
         if (!broken && excessBytes > 0) {
             broken = true;
-            recorder.broken("memory-exceeded", node + " stays " + excessBytes + " bytes above its memory budget");
+            recorder.broken("memory-exceeded", Scope.of(Subject.node(node.name())),
+                    node + " stays " + excessBytes + " bytes above its memory budget");
         } else if (!broken && leakedBytes != 0) {
             broken = true;
-            recorder.broken("memory-leaked", node + " charges " + leakedBytes + " bytes for complete requests");
+            recorder.broken("memory-leaked", Scope.of(Subject.node(node.name())),
+                    node + " charges " + leakedBytes + " bytes for complete requests");
         }
     }
 }

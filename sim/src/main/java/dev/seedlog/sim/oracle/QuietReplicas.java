@@ -1,20 +1,20 @@
 package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.ConfigsImage;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.SimDisk;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * Compares the replicas of all partitions on the simulated disks when clients write no more. A follower must have the
@@ -23,29 +23,19 @@ import java.util.function.Consumer;
  *
  * @param ends the end offsets of the clients' partitions
  */
-public record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> ends, Recorder recorder) {
-
-    /** Reports all differences. */
-    public void check() {
-        for (TopicImage topic : cluster.metadata().newest().topics().byId().values()) {
-            topic.partitions()
-                    .forEach((number, assigned) -> compare(new TopicPartition(topic.name(), number), assigned.leader(),
-                            assigned.replicas().stream().map(broker -> cluster.broker(broker).orElseThrow()).toList()));
-        }
-        cluster.nodes().forEach(this::checkOneLogEach);
-    }
+record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> ends, Recorder recorder) {
 
     /** Reports the partitions of which a node has several logs. */
-    public void checkOneLogEach(ServerNode server) {
+    void checkOneLogEach(ServerNode server) {
         Set<String> found = new HashSet<>();
         server.directories().stream().flatMap(directory -> server.node().disk().names(directory, true).stream())
                 .filter(name -> LogFileNames.partitionOf(name) != null && !found.add(name))
-                .forEach(name -> recorder.broken("replica-twice",
+                .forEach(name -> recorder.broken("replica-twice", Scope.of(Subject.partition(name)),
                         "broker " + server.id() + " has a log of " + name + " in several directories"));
     }
 
     /** Reports the differences between some replicas of a partition, which include the leader. */
-    public void compare(TopicPartition partition, int leaderId, List<ServerNode> servers) {
+    void compare(TopicPartition partition, int leaderId, List<ServerNode> servers) {
         Map<Integer, ReplicaLog> replicas = new TreeMap<>();
         ConfigsImage configs = cluster.metadata().newest().configs();
         boolean compacted =
@@ -74,12 +64,13 @@ public record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> end
         }
     }
 
-    private Consumer<String> wrong(int broker, TopicPartition partition) {
-        return what -> recorder.broken("divergent-replica", "broker " + broker + " of " + partition + " " + what);
+    private Differences wrong(int broker, TopicPartition partition) {
+        return (offset, what) -> recorder.broken("divergent-replica", Scope.of(partition).at(offset),
+                "broker " + broker + " of " + partition + " " + what);
     }
 
     private static void checkContains(ReplicaLog replica, ReplicaLog other, long endOffset, boolean compacted,
-            Consumer<String> wrong) {
+            Differences wrong) {
         CommittedLog expected = new CommittedLog();
         expected.commit(other, endOffset, false, wrong);
         // Retention may have deleted different segments.

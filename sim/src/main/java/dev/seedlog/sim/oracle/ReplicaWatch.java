@@ -16,6 +16,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
@@ -25,7 +26,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +58,6 @@ public final class ReplicaWatch implements LogObserver {
         /** A node has a committed record, which may have been reported before. */
         void committed(String node, Uuid topicId, TopicPartition partition, RecordReader record);
 
-        /** A node deletes the records below an offset. */
-        void deleted(String node, Uuid topicId, TopicPartition partition, long logStartOffset);
     }
 
     private record Leader(SimNode node, int incarnation, Uuid topicId, TopicPartition partition) {
@@ -117,7 +115,7 @@ public final class ReplicaWatch implements LogObserver {
         ReplicaLog content = server.log(partition);
         if (content != null && !recorder.isBeyondBudget()) {
             log(topicId, partition).checkComplete(content, isCompacted(partition, server.node()),
-                    differences(server.node().name() + ", which leads " + partition + " in the end,"));
+                    differences(partition, server.node().name() + ", which leads " + partition + " in the end,"));
         }
     }
 
@@ -152,7 +150,7 @@ public final class ReplicaWatch implements LogObserver {
         if (partition == null || cluster.metadata().newest().topics().topic(topicId) == null) {
             return;
         }
-        observers.forEach(each -> each.deleted(node.name(), topicId, partition, logStartOffset));
+
         CommittedLog log = log(topicId, partition);
         if (!deletableTopics.contains(partition.topic())
                 && logStartOffset > Math.max(log.startOffset, recorder.deletedBefore(partition, topicId))) {
@@ -160,7 +158,8 @@ public final class ReplicaWatch implements LogObserver {
                     .map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
                     .toList();
             if (!violations.contains(null)) {
-                recorder.broken("deleted-too-early", node.name() + " of " + partition + " " + violations.get(0));
+                recorder.broken("deleted-too-early", Scope.of(partition).at(log.startOffset),
+                        node.name() + " of " + partition + " " + violations.get(0));
             }
         }
         log.startOffset = Math.max(log.startOffset, logStartOffset);
@@ -171,7 +170,7 @@ public final class ReplicaWatch implements LogObserver {
         String violation = SetAsideCheck.violation(node.disk(), directory, fileName,
                 log(topicId, requireNonNull(partition(directory))).maxHighWatermark);
         if (violation != null) {
-            recorder.broken("deleted-too-early",
+            recorder.broken("deleted-too-early", Scope.of(requireNonNull(partition(directory))),
                     node.name() + " takes " + directory + "/" + fileName + " for refetched, but " + violation);
         }
     }
@@ -185,7 +184,7 @@ public final class ReplicaWatch implements LogObserver {
     private void read(TopicPartition partition, Uuid topicId, RecordReader record) {
         if (!topicId.isZero()) {
             log(topicId, partition).commit(record.offset(), ReplicaLog.Entry.of(record), recorder.isBeyondBudget(),
-                    differences("a client that reads " + partition));
+                    differences(partition, "a client that reads " + partition));
         }
     }
 
@@ -248,10 +247,10 @@ public final class ReplicaWatch implements LogObserver {
             String role = isElected ? "leads " + partition + " in epoch " + leaderEpoch
                     : "joins the ISR of " + partition;
             boolean compacted = isCompacted(partition, replica.node);
-            log.checkComplete(content, compacted, differences(subject + role + ","));
+            log.checkComplete(content, compacted, differences(partition, subject + role + ","));
         }
         log.commit(content, change.highWatermark, recorder.isBeyondBudget(),
-                differences(subject + "shows records of " + partition + " as committed,"));
+                differences(partition, subject + "shows records of " + partition + " as committed,"));
         if (change.highWatermark > knownEndOffset && !broken && !recorder.isBeyondBudget()) {
             checkTransactions(replica, partition, knownEndOffset, change);
         }
@@ -268,19 +267,20 @@ public final class ReplicaWatch implements LogObserver {
             // A transaction stays undecided while its marker may be among damaged batches.
             boolean mayBeLower = DamagedFiles.isMarked(replica.node.disk(), replica.directory);
             if (mayBeLower ? change.lastStableOffset > expected : change.lastStableOffset != expected) {
-                recorder.broken("wrong-stable-offset", replica.directory + " has the last stable offset "
-                        + change.lastStableOffset + " instead of " + expected + ", and the high watermark "
-                        + change.highWatermark);
+                recorder.broken("wrong-stable-offset", Scope.of(partition),
+                        replica.directory + " has the last stable offset "
+                                + change.lastStableOffset + " instead of " + expected + ", and the high watermark "
+                                + change.highWatermark);
             }
         }
     }
 
     /** Reports the first difference of a run. The others follow from it. */
-    private Consumer<String> differences(String subject) {
-        return what -> {
+    private Differences differences(TopicPartition partition, String subject) {
+        return (offset, what) -> {
             if (!broken) {
                 broken = true;
-                recorder.broken("replicas-differ", subject + " " + what);
+                recorder.broken("replicas-differ", Scope.of(partition).at(offset), subject + " " + what);
             }
         };
     }

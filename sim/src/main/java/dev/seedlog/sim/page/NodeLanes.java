@@ -1,22 +1,23 @@
 package dev.seedlog.sim.page;
 
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.QuorumEvent;
+import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.MetadataChange;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.sim.report.TimedEvent;
+import dev.seedlog.sim.report.Timeline;
+import dev.seedlog.simworld.MachineEvent;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Adds the log lines, roles, outages and faults of nodes to a page. A role comes from the node's own log, so a deposed
+ * Adds the events, roles, outages and faults of nodes to a page. A role comes from the node's own events, so a deposed
  * leader that still acts as one shows as a leader.
  */
 public final class NodeLanes {
-
-    private static final String METADATA_LOG = "__cluster_metadata-0";
-    private static final Pattern PARTITION = Pattern.compile("(?:^Partition |/)([\\w.-]+-\\d+)[:/]");
-    private static final Pattern GROUP = Pattern.compile("^Group (\\S+):");
-    private static final Pattern ROLE =
-            Pattern.compile("(becomes leader in|was elected in|follows leader \\d+ in|enters) epoch (\\d+)");
-    private static final Pattern DOWN = Pattern.compile("killed|lost its power|stopped|gave up.*", Pattern.DOTALL);
 
     private final Page page;
     private final Map<String, Map<String, Mark>> roles = new HashMap<>();
@@ -27,46 +28,75 @@ public final class NodeLanes {
         this.page = page;
     }
 
-    /** Adds the next line of a node's log. */
-    public void addLogLine(long nanos, String node, String text) {
-        page.addNode(node, "");
-        Mark line = page.add(new Mark(Mark.Kind.LOG, node, nanos, text));
-        Matcher group = GROUP.matcher(text);
-        Matcher partition = PARTITION.matcher(text);
-        if (group.find()) {
-            line.about(Mark.group(group.group(1)));
-        } else if (text.startsWith("Controller: ") && ROLE.matcher(text).find()) {
-            // A controller does not log that it is deposed.
-            roles.values().forEach(own -> end(own, METADATA_LOG, nanos));
-            addRole(line, node, METADATA_LOG, text);
-        } else if (partition.find()) {
-            addRole(line, node, partition.group(1), text);
+    /** Adds the next event from the log file of a node. A controller does not log that it is deposed. */
+    public void addOfRealNode(TimedEvent timed) {
+        page.addNode(timed.node(), "");
+        if (timed.event() instanceof QuorumEvent.Elected) {
+            roles.values().forEach(own -> end(own, Subject.METADATA_LOG.toString(), timed.nanos()));
+        }
+        add(timed);
+    }
+
+    /** Adds the next event of a node, of a client's machine, or of the committed metadata. */
+    void add(TimedEvent timed) {
+        if (timed.event() instanceof MachineEvent event) {
+            addOfMachine(timed.nanos(), timed.node(), event, timed.text());
+        } else if (page.hasNode(timed.node()) || timed.node().equals(Timeline.METADATA)) {
+            Mark mark = page.add(new Mark(Mark.Kind.LOG, timed.node(), timed.nanos(), timed.textWithSubject()));
+            if (!timed.subject().name().isEmpty()) {
+                mark.about(timed.subject().toString());
+            }
+            changeRole(timed);
         }
     }
 
-    private void addRole(Mark line, String node, String partition, String text) {
-        line.about(Mark.partition(partition));
-        Map<String, Mark> own = roles.computeIfAbsent(node, unseen -> new HashMap<>());
-        Matcher role = ROLE.matcher(text);
-        boolean begins = role.find();
-        if (begins || text.contains("has resigned")) {
-            end(own, partition, line.beginNanos());
+    private void changeRole(TimedEvent timed) {
+        Event event = timed.event();
+        if (event instanceof ReplicaEvent.BecameLeader became) {
+            beginRole(timed, "leader", "leader, epoch " + became.epoch());
+        } else if (event instanceof ReplicaEvent.StayedLeader stayed) {
+            beginRole(timed, "leader", "leader, epoch " + stayed.epoch());
+        } else if (event instanceof QuorumEvent.Elected elected) {
+            beginRole(timed, "leader", "leader, epoch " + elected.epoch());
+        } else if (event instanceof ReplicaEvent.BecameFollower became) {
+            beginRole(timed, "follower", "follower, epoch " + became.epoch());
+        } else if (event instanceof MetadataChange.OfPartition change) {
+            beginState(timed, change.is());
+        } else if (event instanceof RepairEvent.Resigned || event instanceof QuorumEvent.ChangedRole) {
+            end(rolesOf(timed.node()), timed.subject().toString(), timed.nanos());
         }
-        if (begins) {
-            String status = role.group(1).startsWith("follows") ? "follower" : "leader";
-            own.put(partition, page.add(new Mark(Mark.Kind.ROLE, node, line.beginNanos(),
-                    status + ", epoch " + role.group(2)).until(Mark.OPEN).status(status).addDetail(text)
-                    .about(Mark.partition(partition))));
-        }
+    }
+
+    /** The lane of the metadata has the leader and the ISR of each partition. */
+    private void beginState(TimedEvent timed, PartitionImage state) {
+        boolean isInSync = state.isr().size() == state.replicas().size();
+        String label = (state.hasLeader() ? "leader " + state.leader() : "no leader") + ", epoch " + state.leaderEpoch()
+                + ", ISR " + state.isr() + (state.elr().isEmpty() ? "" : ", ELR " + state.elr());
+        beginRole(timed, !state.hasLeader() ? "offline" : isInSync ? "in-sync" : "under-replicated", label)
+                .addDetail("replicas " + state.replicas() + ", partition epoch " + state.partitionEpoch());
+    }
+
+    private Mark beginRole(TimedEvent timed, String status, String label) {
+        String partition = timed.subject().toString();
+        end(rolesOf(timed.node()), partition, timed.nanos());
+        Mark role =
+                page.add(new Mark(Mark.Kind.ROLE, timed.node(), timed.nanos(), label).until(Mark.OPEN).status(status)
+                        .addDetail(timed.text()).about(partition));
+        rolesOf(timed.node()).put(partition, role);
+        return role;
+    }
+
+    private Map<String, Mark> rolesOf(String node) {
+        return roles.computeIfAbsent(node, unseen -> new HashMap<>());
     }
 
     /** Adds the start or the end of a process, or a fault. */
-    void addEvent(long nanos, String node, String what) {
-        if (what.startsWith("started") || what.equals("resumed")) {
+    private void addOfMachine(long nanos, String node, MachineEvent event, String what) {
+        if (event instanceof MachineEvent.Started || event instanceof MachineEvent.Resumed) {
             end(outages, node, nanos);
-        } else if (what.equals("paused")) {
+        } else if (event instanceof MachineEvent.Paused) {
             beginOutage(nanos, node, what);
-        } else if (DOWN.matcher(what).matches()) {
+        } else if (event instanceof MachineEvent.End) {
             beginOutage(nanos, node, what);
             roles.getOrDefault(node, Map.of()).values().forEach(role -> role.until(nanos));
             roles.remove(node);
@@ -78,9 +108,9 @@ public final class NodeLanes {
     void addFlush(long beginNanos, long endNanos, String node, String path, boolean failed) {
         Mark flush = page.add(new Mark(Mark.Kind.FLUSH, node, beginNanos, (failed ? "failed flush of " : "flush of ")
                 + path).until(endNanos).status(failed ? "fail" : ""));
-        Matcher partition = PARTITION.matcher(path);
-        if (partition.find()) {
-            flush.about(Mark.partition(partition.group(1)));
+        Subject subject = TimedEvent.subjectOfFile(path);
+        if (subject.kind() == Subject.Kind.PARTITION) {
+            flush.about(subject.toString());
         }
     }
 

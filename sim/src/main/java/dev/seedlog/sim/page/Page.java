@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.sim.report.Report;
+import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.Violation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -129,7 +130,7 @@ public final class Page {
     }
 
     private static JsonObject json(Violation violation) {
-        JsonObject json = new JsonObject().put("kind", violation.kind()).put("subject", violation.subject())
+        JsonObject json = new JsonObject().put("kind", violation.kind()).put("subjects", ReportJson.subjects(violation))
                 .put("what", violation.what()).put("begin", violation.fromNanos()).put("end", violation.nanos())
                 .put("lines", violation.operations());
         ValidOrder order = violation.order();

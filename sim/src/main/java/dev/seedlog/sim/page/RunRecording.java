@@ -8,14 +8,16 @@ import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;
-import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.LogObserver;
+import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.testkit.SimulatedCluster;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -31,9 +33,6 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
 
     @LateInit
     private SimWorld world;
-
-    @LateInit
-    private ServerCluster cluster;
 
     private RunRecording(Page page) {
         this.page = page;
@@ -54,42 +53,33 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
     }
 
     @Override
-    public void onStart(SimWorld started, ServerCluster servers, Recorder recorder) {
-        world = started;
-        cluster = servers;
+    public void onStart(SimulatedCluster cluster) {
+        world = cluster.world();
+        ServerCluster servers = cluster.servers();
         for (ServerNode server : servers.nodes()) {
             page.addNode(server.node().name(),
                     !server.isController() ? "broker" : server.isBroker() ? "broker, controller" : "controller");
             replicas.addNode(server.node().name(), server.node().disk());
         }
         OperationLanes operations = new OperationLanes(page);
-        recorder.observeEntries(op -> {
+        cluster.oracle().recorder().observeEntries(op -> {
             SimNode client = world.running();
             operations.add(op, client == null ? null : client.name());
         });
-        MetadataLane metadata = new MetadataLane(page);
-        servers.metadata().whenNewer((before, after) -> {
-            texts.learn(after);
-            metadata.add(world.nowNanos(), before, after);
-        });
+        servers.metadata().whenNewer((before, after) -> texts.learn(after));
+        cluster.timeline().observe(this::add);
         oracle = world.probes().logObserver();
         world.probes().observeLogs(this);
         world.observeIo(this);
     }
 
-    @Override
-    public void onEvent(String node, String what) {
-        nodes.addEvent(world.nowNanos(), node, what);
-        replicas.changeAll(node, ReplicaTrack::invalidate);
-        if (what.startsWith("started")) {
-            replicas.changeAll(node, ReplicaTrack::forgetHighWatermark);
+    private void add(TimedEvent timed) {
+        nodes.add(timed);
+        if (timed.event() instanceof MachineEvent) {
+            replicas.changeAll(timed.node(), ReplicaTrack::invalidate);
         }
-    }
-
-    @Override
-    public void onLogLine(String node, String message) {
-        if (cluster.has(node)) {
-            nodes.addLogLine(world.nowNanos(), node, message);
+        if (timed.event() instanceof MachineEvent.Started) {
+            replicas.changeAll(timed.node(), ReplicaTrack::forgetHighWatermark);
         }
     }
 

@@ -25,7 +25,7 @@ final class Calls {
     }
 
     /** The event of an entry of the history. */
-    Event event(Op op) {
+    Line event(Op op) {
         String outcome = switch (op.type()) {
             case INVOKE -> "begins";
             case OK -> "succeeded";
@@ -34,7 +34,7 @@ final class Calls {
         };
         Object error = op.extras().get(Extras.ERROR);
         String value = describe(op.value());
-        return new Event(op.timeNanos(), "process " + op.process(), op.f() + " " + outcome
+        return new Line(op.timeNanos(), "process " + op.process(), op.f() + " " + outcome
                 + (error == null ? "" : " (" + error + ")") + (value.isEmpty() ? "" : ": " + value)
                 + " [entry " + op.index() + "]", 1);
     }

@@ -1,5 +1,10 @@
 package dev.seedlog.sim.report;
 
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.NodeEvent;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.MetadataChange;
+import dev.seedlog.simworld.MachineEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,9 +17,6 @@ import java.util.stream.Stream;
  */
 final class EventSelection {
 
-    /** The end of an event after which a replica has fewer records. */
-    static final String LOST = " fewer than before";
-
     private static final int MAX_LINES = 40;
     /** Minor events are only shown in a report of at most this many lines. */
     private static final int MAX_LINES_WITH_MINOR = 20;
@@ -23,151 +25,116 @@ final class EventSelection {
     private static final int MAX_JOINED = 150;
     private static final long JOINED_NANOS = 100_000_000;
     private static final long BEFORE_LOSS_NANOS = 5_000_000_000L;
-    private static final List<String> RESTARTS = List.of("kill", "start", "stop", "lost its power", "gave up");
-    private static final List<String> MINOR = List.of("Closing the connection", "clock changed", "link slow", "resumed",
-            " unfenced", " registered with ");
+    /** A check that fails without client operations has its cause in about this time before. */
+    private static final long RECENT_NANOS = 2_000_000_000L;
 
     /** The priority of an event if there are too many, in ascending order. */
     private enum Weight {
         MINOR, EARLIER_OF_NODE, EARLIER, OF_NODE, EARLIER_RESTART, KEPT, LOSS, CALL
     }
 
-    /** The origin of an event. */
-    private enum Source {
-        SUBJECT, NODE, CLIENT
-    }
+    /** Simultaneous events of a node. The prefix names their subject, unless that is evident. */
+    private record Row(Line line, Weight weight, String prefix) {
 
-    /**
-     * An event.
-     *
-     * @param prefix the name of its subject, unless that is evident
-     */
-    private record Found(Event event, Source source, String prefix) {
-        Event shown() {
-            return new Event(event.nanos(), event.node(), prefix + Abbreviations.apply(event.text()), event.times());
+        boolean isJoinedBy(Row next) {
+            return prefix.equals(next.prefix) && line.node().equals(next.line.node())
+                    && next.line.nanos() - line.nanos() < JOINED_NANOS
+                    && prefix.length() + line.text().length() + next.line.text().length() < MAX_JOINED;
+        }
+
+        Row join(Row next) {
+            return new Row(new Line(line.nanos(), line.node(), line.whole() + "; " + next.line.whole(), 1),
+                    weight.compareTo(next.weight) > 0 ? weight : next.weight, prefix);
+        }
+
+        Line shown() {
+            return new Line(line.nanos(), line.node(), prefix + Abbreviations.apply(line.text()), line.times());
         }
     }
 
-    /** Simultaneous events of a node. */
-    private record Line(Event event, Weight weight, String prefix) {
-    }
-
     private final Violation violation;
-    private final Set<Event> explained;
-    private final List<Found> events = new ArrayList<>();
+    private final Set<Occurrence> explained;
+    private final List<Occurrence> events = new ArrayList<>();
 
-    /**
-     * Starts with client operations.
-     *
-     * @param explained the events of earlier selections; it gets those of this one
-     */
-    EventSelection(Violation violation, List<Event> calls, Set<Event> explained) {
+    /** {@code explained} has the events of earlier selections, and gets those of this one. */
+    EventSelection(Violation violation, Set<Occurrence> explained) {
         this.violation = violation;
         this.explained = explained;
-        calls.forEach(call -> events.add(new Found(call, Source.CLIENT, "")));
     }
 
-    /** Adds the events of a subject, which are shown with a prefix. */
-    void add(Stream<Event> more, String prefix) {
-        add(more, Source.SUBJECT, prefix);
+    /** Adds the events up to the violation that are in no earlier selection. */
+    void add(Stream<Occurrence> more) {
+        more.filter(each -> each.nanos() <= violation.nanos() && explained.add(each)).forEach(events::add);
     }
 
-    /** Adds the events of a node, such as its faults. */
-    void addOfNode(Stream<Event> more) {
-        add(more, Source.NODE, "");
-    }
-
-    /** Adds events up to the violation that are in no earlier selection. */
-    private void add(Stream<Event> more, Source source, String prefix) {
-        more.filter(event -> event.nanos() <= violation.nanos() && explained.add(event))
-                .forEach(event -> events.add(new Found(event, source, prefix)));
-    }
-
-    /** The selected events, in order. */
-    Excerpt excerpt(String subject) {
-        events.sort(Comparator.comparingLong(found -> found.event().nanos()));
-        int routine = removeDistantRoutine();
-        List<Line> lines = joined();
-        int total = routine + lines.size();
+    /** The selected events of a subject's story, and client operations, in order. */
+    Excerpt excerpt(Subject story, List<Line> calls) {
+        events.sort(Comparator.comparingLong(Occurrence::nanos));
+        int found = events.size();
+        Stream.of(Routine.values()).forEach(kind -> kind.removeDistant(violation, events));
+        List<Row> rows = rows(story, calls);
+        int total = found - events.size() + rows.size();
         for (Weight weight : Weight.values()) {
             int at = weight == Weight.KEPT ? FIRST_LINES : 0;
             int maxLines = weight == Weight.MINOR ? MAX_LINES_WITH_MINOR : MAX_LINES;
-            while (lines.size() > maxLines && at < lines.size()) {
-                if (lines.get(at).weight() == weight) {
-                    lines.remove(at);
+            while (rows.size() > maxLines && at < rows.size()) {
+                if (rows.get(at).weight() == weight) {
+                    rows.remove(at);
                 } else {
                     at++;
                 }
             }
         }
-        return new Excerpt(subject, lines.stream().map(Line::event).toList(), total - lines.size());
+        return new Excerpt(EventText.title(story), rows.stream().map(Row::shown).toList(), total - rows.size());
     }
 
-    /** Returns the number of removed events. */
-    private int removeDistantRoutine() {
-        int before = events.size();
-        for (Routine kind : Routine.values()) {
-            List<Event> near = kind.near(violation,
-                    events.stream().map(Found::event).filter(event -> kind.has(event.text())).toList());
-            events.removeIf(found -> kind.has(found.event().text()) && !near.contains(found.event()));
-        }
-        return before - events.size();
-    }
-
-    private List<Line> joined() {
+    private List<Row> rows(Subject story, List<Line> calls) {
         long fromNanos = fromNanos();
-        List<Line> lines = new ArrayList<>();
-        for (Found found : events) {
-            Event event = found.shown();
-            Weight weight = weight(found, event.nanos() < fromNanos);
-            Line last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
-            if (last != null && last.prefix().equals(found.prefix()) && isJoined(last.event(), event)) {
-                String text = last.event().whole() + "; " + event.whole().substring(found.prefix().length());
-                lines.set(lines.size() - 1, new Line(new Event(last.event().nanos(), event.node(), text, 1),
-                        weight.compareTo(last.weight()) > 0 ? weight : last.weight(), found.prefix()));
-            } else {
-                lines.add(new Line(event, weight, found.prefix()));
-            }
+        List<Row> single = new ArrayList<>();
+        calls.forEach(call -> single.add(new Row(call, Weight.CALL, "")));
+        events.forEach(each -> single.add(new Row(each.line(), weight(each, fromNanos), each.prefixIn(story))));
+        single.sort(Comparator.comparingLong(row -> row.line.nanos()));
+        List<Row> rows = new ArrayList<>();
+        for (Row row : single) {
+            int last = rows.size() - 1;
+            rows.add(last >= 0 && rows.get(last).isJoinedBy(row) ? rows.remove(last).join(row) : row);
         }
-        return lines;
+        return rows;
     }
 
-    /** The first operation of the violation, or a few seconds before the last loss of records if that is earlier. */
+    /** The start of the violation, or a few seconds before the last loss of records if that is earlier. */
     private long fromNanos() {
-        long fromNanos = violation.fromNanos();
-        for (Found found : events) {
-            if (found.event().text().contains(LOST)) {
-                fromNanos = Math.min(violation.fromNanos(), found.event().nanos() - BEFORE_LOSS_NANOS);
-            }
-        }
-        return fromNanos;
+        long startNanos = Math.min(violation.fromNanos(), violation.nanos() - RECENT_NANOS);
+        return Math.min(startNanos, events.stream().filter(Occurrence::isLoss)
+                .mapToLong(loss -> loss.nanos() - BEFORE_LOSS_NANOS).max().orElse(startNanos));
     }
 
-    private static Weight weight(Found found, boolean isEarlier) {
-        String text = found.event().text();
-        if (found.source() == Source.CLIENT) {
-            return Weight.CALL;
-        }
-        if (text.contains(LOST)) {
+    private static Weight weight(Occurrence found, long fromNanos) {
+        Event event = found.event();
+        boolean isEarlier = found.nanos() < fromNanos;
+        if (found.isLoss()) {
             return Weight.LOSS;
         }
-        if (Stream.of(Routine.values()).anyMatch(kind -> kind.has(text))) {
+        if (Routine.isRoutine(event)) {
             return Weight.KEPT;
         }
-        if (MINOR.stream().anyMatch(text::contains)) {
+        if (isMinor(event)) {
             return Weight.MINOR;
         }
-        if (RESTARTS.stream().anyMatch(text::startsWith)) {
+        if (event instanceof MachineEvent.Started || event instanceof MachineEvent.End) {
             return isEarlier ? Weight.EARLIER_RESTART : Weight.KEPT;
         }
-        if (found.source() == Source.NODE) {
+        if (event.subject().equals(Subject.THIS_NODE) && !(event instanceof MachineEvent.FileChanged)) {
             return isEarlier ? Weight.EARLIER_OF_NODE : Weight.OF_NODE;
         }
         return isEarlier ? Weight.EARLIER : Weight.KEPT;
     }
 
-    private static boolean isJoined(Event last, Event event) {
-        return last.node().equals(event.node()) && event.nanos() - last.nanos() < JOINED_NANOS
-                && last.text().length() + event.text().length() < MAX_JOINED;
+    private static boolean isMinor(Event event) {
+        return event instanceof NodeEvent.RequestTimedOut || event instanceof NodeEvent.NoticedUnfencing
+                || event instanceof MachineEvent.ClockChanged || event instanceof MachineEvent.Resumed
+                || event instanceof MetadataChange.OfBroker change && change.isReturn()
+                || event instanceof MachineEvent.LinkFault link
+                        && link.effect() == MachineEvent.LinkFault.Effect.SLOW_TO;
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param events the events of the subject and its nodes, in order
  * @param omitted the number of less important events that are omitted
  */
-public record Excerpt(String subject, List<Event> events, int omitted) {
+public record Excerpt(String subject, List<Line> events, int omitted) {
 
     /** Copies the list. */
     public Excerpt {

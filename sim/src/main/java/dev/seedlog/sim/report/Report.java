@@ -1,6 +1,7 @@
 package dev.seedlog.sim.report;
 
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +26,8 @@ public final class Report {
             to.println("  and " + (violations.size() - MAX_VIOLATIONS) + " more, on other partitions");
         }
         if (!violations.isEmpty()) {
-            printOperations(to, violations.get(0).operations(), !timelines.isEmpty());
+            printOperations(to, violations.stream().map(Violation::operations).filter(Report::isStackTrace).findFirst()
+                    .orElse(violations.get(0).operations()), !timelines.isEmpty());
         }
         String happened = "  what happened to ";
         for (Excerpt timeline : timelines) {
@@ -41,16 +43,27 @@ public final class Report {
     private static void printTimeline(PrintWriter to, Excerpt timeline) {
         to.println((timeline.subject().isEmpty() ? "the cluster" : timeline.subject())
                 + (timeline.omitted() == 0 ? ":" : ", without " + timeline.omitted() + " less important events:"));
-        timeline.events().forEach(event -> to.println("  " + cut(event.line())));
+        timeline.events().forEach(event -> to.println("  " + cut(event.toString())));
     }
 
     /** Prints the stack trace of a failure, or the operations if no timeline has them. */
     private static void printOperations(PrintWriter to, List<String> operations, boolean hasTimeline) {
-        boolean thrown = operations.stream().anyMatch(line -> line.startsWith(StackTraces.FRAME));
+        boolean thrown = isStackTrace(operations);
         if (thrown || !hasTimeline && !operations.isEmpty()) {
             to.println(thrown ? "  thrown:" : "  the first as clients saw it:");
             operations.stream().limit(MAX_FRAMES).forEach(operation -> to.println("    " + cut(operation)));
         }
+    }
+
+    private static boolean isStackTrace(List<String> lines) {
+        return lines.stream().anyMatch(line -> line.startsWith(StackTraces.FRAME));
+    }
+
+    /** The report of a run as a text. */
+    public static String of(SeedResult result) {
+        StringWriter text = new StringWriter();
+        print(new PrintWriter(text), result.violations(), result.timelines());
+        return text.toString();
     }
 
     /** The verdict of a run, its virtual time, its number of events and the hash of its trace. */

@@ -36,7 +36,7 @@ public final class ReportJson {
     }
 
     private static JsonObject of(Violation violation) {
-        return new JsonObject().put("kind", violation.kind()).put("subject", violation.subject())
+        return new JsonObject().put("kind", violation.kind()).put("subjects", subjects(violation))
                 .put("what", violation.what()).put("nanos", violation.nanos())
                 .put("operations", violation.operations());
     }
@@ -46,5 +46,12 @@ public final class ReportJson {
                 .put("node", event.node()).put("text", event.text()).put("times", event.times())).toList();
         return new JsonObject().put("subject", timeline.subject()).put("omitted", timeline.omitted())
                 .put("events", events);
+    }
+
+    /** The names of a violation's subjects by their kinds, such as {@code {"partition": "orders-0"}}. */
+    public static JsonObject subjects(Violation violation) {
+        JsonObject names = new JsonObject();
+        violation.scope().names().forEach(names::put);
+        return names;
     }
 }

@@ -1,88 +1,98 @@
 package dev.seedlog.sim.report;
 
-import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.env.event.PartitionEvent;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.simworld.MachineEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
 
-/**
- * Collects the events of a run, to explain violations. They are only sorted by their {@link Subjects} if there is a
- * violation. The oldest ones are dropped.
- */
+/** Collects the events of a run, to explain its failure. They are only put into words then. The oldest are dropped. */
 public final class Timeline {
 
-    /** The node of faults without a known target. */
+    /** The source of the committed changes of brokers and partitions. */
+    public static final String METADATA = "metadata";
+    /** The source of the steps of a test. */
+    public static final String TEST = "test";
+    /** The source of faults without a known target. */
     static final String NEMESIS = "nemesis";
 
     private static final int MAX_EVENTS = 50_000;
     private static final int MAX_EXCERPTS = 3;
+    private static final int MAX_LATEST_OF_A_KIND = 40;
 
-    private final LongSupplier nowNanos;
-    private final Subjects subjects;
-    private final Deque<Runnable> unsorted = new ArrayDeque<>();
+    private final Map<Integer, String> servers;
+    private final Deque<TimedEvent> events = new ArrayDeque<>();
+    private final List<Consumer<TimedEvent>> observers = new ArrayList<>();
 
-    /**
-     * An empty timeline.
-     *
-     * @param servers the names of the nodes by id
-     */
-    public Timeline(LongSupplier nowNanos, Map<Integer, String> servers) {
-        this.nowNanos = nowNanos;
-        this.subjects = new Subjects(servers);
+    /** An empty timeline. {@code servers} has the names of the nodes by id. */
+    public Timeline(Map<Integer, String> servers) {
+        this.servers = servers;
     }
 
-    /** Adds a log line or fault of a node. */
-    public void add(String node, String text) {
-        long nanos = nowNanos.getAsLong();
-        note(() -> subjects.add(nanos, node, text));
+    /** Passes each further event to an observer. */
+    public void observe(Consumer<TimedEvent> observer) {
+        observers.add(observer);
     }
 
-    /** Adds a change of the committed metadata. */
-    public void add(MetadataImage before, MetadataImage after) {
-        long nanos = nowNanos.getAsLong();
-        note(() -> subjects.add(nanos, before, after));
-    }
-
-    private void note(Runnable sorting) {
-        if (unsorted.size() == MAX_EVENTS) {
-            unsorted.removeFirst();
+    /** Adds an event that is no earlier than the others. */
+    public void add(TimedEvent event) {
+        if (events.size() == MAX_EVENTS) {
+            events.removeFirst();
         }
-        unsorted.add(sorting);
+        events.add(event);
+        observers.forEach(observer -> observer.accept(event));
+    }
+
+    /** Drops the events so far, because they explain nothing. */
+    public void clear() {
+        events.clear();
     }
 
     /**
-     * The events that explain violations: those of the first few subjects, or else those of all nodes. The first
-     * excerpt also has the client operations of the first violation. No event is in two excerpts.
+     * The latest events, for a failure without a subject. Those of partitions are counted apart, because one failover
+     * has so many that they would displace the steps of a test.
+     */
+    public List<Line> latest() {
+        Deque<Line> lines = new ArrayDeque<>();
+        Map<Boolean, Integer> counts = new HashMap<>();
+        events.descendingIterator().forEachRemaining(each -> {
+            boolean isOfClient = each.event() instanceof MachineEvent && !servers.containsValue(each.node());
+            if (!isOfClient && !Routine.isRoutine(each.event())
+                    && counts.merge(each.event() instanceof PartitionEvent, 1, Integer::sum) <= MAX_LATEST_OF_A_KIND) {
+                lines.addFirst(new Line(each.nanos(), each.node(), each.textWithSubject(), 1));
+            }
+        });
+        return List.copyOf(lines);
+    }
+
+    /**
+     * The events that explain violations: the story of the first one with its client operations, then those of a few
+     * other subjects. No event is in two excerpts.
      */
     public List<Excerpt> explain(List<Violation> violations) {
         if (violations.isEmpty()) {
             return List.of();
         }
-        unsorted.forEach(Runnable::run);
-        unsorted.clear();
-        Map<List<Subject>, Explanation> firsts = new LinkedHashMap<>();
+        EventIndex index = new EventIndex(servers, events);
+        Set<Occurrence> explained = new HashSet<>();
+        Map<Subject, Excerpt> excerpts = new LinkedHashMap<>();
         for (Violation violation : violations) {
-            Explanation explanation = new Explanation(subjects, violation);
-            if (!explanation.subjects().isEmpty() && firsts.size() < MAX_EXCERPTS) {
-                firsts.putIfAbsent(explanation.subjects(), explanation);
+            boolean isFirst = excerpts.isEmpty();
+            if (isFirst || excerpts.size() < MAX_EXCERPTS && !violation.scope().equals(Scope.CLUSTER)) {
+                excerpts.computeIfAbsent(violation.scope().main(),
+                        unseen -> new Explanation(index, violation, explained)
+                                .excerpt(isFirst ? violation.calls() : List.of()));
             }
         }
-        if (firsts.isEmpty()) {
-            firsts.put(List.of(), new Explanation(subjects, violations.get(0)));
-        }
-        // By identity: several partitions can have equal events at the same time.
-        Set<Event> explained = Collections.newSetFromMap(new IdentityHashMap<>());
-        List<Excerpt> excerpts = new ArrayList<>();
-        for (Explanation explanation : firsts.values()) {
-            excerpts.add(explanation.excerpt(excerpts.isEmpty() ? violations.get(0).calls() : List.of(), explained));
-        }
-        return List.copyOf(excerpts);
+        return List.copyOf(excerpts.values());
     }
 }

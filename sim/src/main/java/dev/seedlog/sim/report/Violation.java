@@ -1,18 +1,26 @@
 package dev.seedlog.sim.report;
 
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.histories.F;
 import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Op;
+import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.Seen;
 import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryWriter;
+import dev.seedlog.sim.workload.history.Scope;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A violation, perhaps with many occurrences.
  *
  * @param kind the name of the anomaly, as in Jepsen if it exists there
- * @param subject the partition or group, or an empty string
+ * @param scope the things that it is about
  * @param what the description in one line, with names and counts
  * @param fromNanos the virtual time of the first operation that shows it
  * @param nanos the virtual time of the first occurrence
@@ -20,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param calls the same client operations as events of a timeline
  * @param order the longest valid order of a register that is not linearizable; null for other anomalies
  */
-public record Violation(String kind, String subject, String what, long fromNanos, long nanos,
-        List<String> operations, List<Event> calls, @Nullable ValidOrder order) {
+public record Violation(String kind, Scope scope, String what, long fromNanos, long nanos,
+        List<String> operations, List<Line> calls, @Nullable ValidOrder order) {
 
     private static final int MAX_OPERATIONS = 10;
 
@@ -32,19 +40,28 @@ public record Violation(String kind, String subject, String what, long fromNanos
     }
 
     /** A violation that no client operation shows. */
-    public Violation(String kind, String subject, String what, long fromNanos, long nanos, List<String> operations) {
-        this(kind, subject, what, fromNanos, nanos, operations, List.of(), null);
+    public Violation(String kind, Scope scope, String what, long fromNanos, long nanos, List<String> operations) {
+        this(kind, scope, what, fromNanos, nanos, operations, List.of(), null);
     }
 
-    /** A violation without a partition or group. */
+    /** A violation of the whole cluster. */
     public Violation(String kind, String what, long nanos, List<String> operations) {
-        this(kind, "", what, nanos, nanos, operations);
+        this(kind, Scope.CLUSTER, what, nanos, nanos, operations);
     }
 
     /** The violations that the {@code check} command finds in a history: one of each kind first, the earliest first. */
     public static List<Violation> findIn(List<Op> history) {
+        return findIn(history, op -> true);
+    }
+
+    /** The violations that are entries of a history themselves. */
+    public static List<Violation> recordedIn(List<Op> history) {
+        return findIn(history, op -> op.value() instanceof Seen);
+    }
+
+    private static List<Violation> findIn(List<Op> history, Predicate<Op> isChecked) {
         HistoryChecker checker = new HistoryChecker();
-        history.forEach(checker::accept);
+        history.stream().filter(isChecked).forEach(checker::accept);
         return checker.finish().findings().stream().map(finding -> of(finding, finding.earliest().operations().stream()
                 .limit(MAX_OPERATIONS).map(index -> history.get(index.intValue())).toList())).toList();
     }
@@ -55,12 +72,32 @@ public record Violation(String kind, String subject, String what, long fromNanos
      * @param operations the operations of its first occurrence
      */
     public static Violation of(Finding finding, List<Op> operations) {
-        return new Violation(finding.anomaly(), finding.subject(), finding.text(),
+        return new Violation(finding.anomaly(), scopeOf(finding, operations), finding.text(),
                 operations.stream().mapToLong(Op::timeNanos).min().orElse(0),
                 operations.stream().mapToLong(Op::timeNanos).max().orElse(0),
                 operations.stream().map(op -> HistoryWriter.text(op).strip()).toList(),
                 operations.stream().filter(op -> !op.isNemesis()).limit(MAX_OPERATIONS).map(new Calls(finding)::event)
                         .toList(),
                 finding.earliest().order());
+    }
+
+    private static Scope scopeOf(Finding finding, List<Op> operations) {
+        if (!operations.isEmpty() && operations.get(0).value() instanceof Seen seen) {
+            return Scope.of(seen);
+        }
+        List<Subject> subjects = new ArrayList<>();
+        operations.stream().flatMap(op -> Stream.ofNullable(groupOf(op.value()))).limit(1).map(Subject::group)
+                .forEach(subjects::add);
+        if (!finding.subject().isEmpty()) {
+            subjects.add(Subject.partition(finding.subject()));
+        } else if (subjects.isEmpty() && operations.stream().anyMatch(op -> op.f().equals(F.TXN))) {
+            subjects.add(Subject.transaction(""));
+        }
+        return new Scope(subjects, finding.lowestOffset());
+    }
+
+    private static @Nullable String groupOf(OpValue value) {
+        return value instanceof OpValue.Offsets offsets ? offsets.group()
+                : value instanceof OpValue.Membership membership ? membership.group() : null;
     }
 }

@@ -1,25 +1,14 @@
 package dev.seedlog.sim.run;
 
-import dev.seedlog.sim.cluster.ServerCluster;
-import dev.seedlog.sim.workload.history.Recorder;
-import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.testkit.SimulatedCluster;
 
 /** Observes a run without changing it. */
+@FunctionalInterface
 public interface RunObserver {
 
     /** Ignores everything. */
-    RunObserver NONE = new RunObserver() {
-    };
+    RunObserver NONE = cluster -> {};
 
-    /** The run is set up, and no node has started yet. */
-    default void onStart(SimWorld world, ServerCluster cluster, Recorder recorder) {
-    }
-
-    /** A node has started or ended, or a fault has hit it. */
-    default void onEvent(String node, String what) {
-    }
-
-    /** A node has logged a line. */
-    default void onLogLine(String node, String message) {
-    }
+    /** The run is set up, and no node has started yet. This is called on the thread of the run. */
+    void onStart(SimulatedCluster cluster);
 }

@@ -2,12 +2,14 @@ package dev.seedlog.sim.run;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.RoleSettings;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 
 /**
  * Checks that new topics have the defaults of the right role: those of brokers for internal topics, and for
@@ -38,8 +40,9 @@ record TopicDefaults(Plan plan, Recorder recorder) {
 
     private void check(TopicImage topic, String what, int found, int expected) {
         if (found != expected) {
-            recorder.broken("topic-defaults", topic.name() + " was created with " + found + " " + what
-                    + " where the settings say " + expected);
+            recorder.broken("topic-defaults", Scope.of(Subject.topic(topic.name())),
+                    topic.name() + " was created with " + found + " " + what
+                            + " where the settings say " + expected);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Runs single seeds and ranges of seeds, and the recovery after their faults. Begin with {@code SeedRun}. */
+/** Runs single seeds and ranges of seeds. Begin with {@code SeedRun}. */
 @NullMarked
 package dev.seedlog.sim.run;
 

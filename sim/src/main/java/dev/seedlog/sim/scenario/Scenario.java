@@ -6,6 +6,7 @@ import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *     var old = t.leaderOf("orders-0").isolateFromBrokers();
  *     t.producerPinnedTo(old).acksAll().send(3).expectNoAck();
  *     t.producer().acksAll().send(5).expectAcked(5);
- *     old.heal().expectTruncatedTo(10).expectCaughtUp();
+ *     t.expect(old.heal()).truncatedTo(10).caughtUp();
  *     t.consumer().expectReadsExactly(15);
  * }
  * }</pre>
@@ -37,9 +38,9 @@ import java.util.stream.Stream;
 public final class Scenario implements AutoCloseable {
 
     private static final int DEFAULT_REPLICAS = 3;
+    private static final long SETTLE_NANOS = 2 * Story.SECOND;
 
     private final Story story;
-    private final List<ScenarioNode> nodes;
     private final ScenarioClients clients;
 
     private final ScenarioAdmin admin;
@@ -48,12 +49,12 @@ public final class Scenario implements AutoCloseable {
 
     private Scenario(SimulatedCluster cluster) {
         this.story = new Story(cluster);
-        this.nodes = cluster.nodes().stream().map(node -> new ScenarioNode(story, node)).toList();
+
         this.clients = new ScenarioClients(story);
         this.admin = new ScenarioAdmin(story, null);
         this.voters = new ScenarioVoters(story, admin);
         this.operator = new ScenarioOperator(story, admin);
-        cluster.oracle().judgeClients(clients);
+        cluster.oracle().judgeClients(clients, SETTLE_NANOS);
     }
 
     /** Starts a cluster, and waits until all its nodes serve. Closing the scenario closes the cluster. */
@@ -92,7 +93,7 @@ public final class Scenario implements AutoCloseable {
      * Creates a producer that only connects to this node, even if another one is the leader. It is not idempotent,
      * sends each record once, and times out after ten seconds.
      */
-    public ScenarioProducer producerPinnedTo(ScenarioNode node) {
+    public ScenarioProducer producerPinnedTo(SimulatedNode node) {
         return clients.producer(node);
     }
 
@@ -102,7 +103,7 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** Creates a consumer that only connects to this node. */
-    public ScenarioConsumer consumerPinnedTo(ScenarioNode node) {
+    public ScenarioConsumer consumerPinnedTo(SimulatedNode node) {
         return new ScenarioConsumer(story, node);
     }
 
@@ -112,12 +113,12 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** The same with a client that only connects to this node. */
-    public ScenarioCommit commitPinnedTo(ScenarioNode node, String group, String partition, long offset) {
+    public ScenarioCommit commitPinnedTo(SimulatedNode node, String group, String partition, long offset) {
         return new ScenarioCommit(story, node, group, partition, offset);
     }
 
     /** Fetches the committed offset of a partition with a client that only connects to this node. */
-    public ScenarioOffsetFetch fetchOffsetPinnedTo(ScenarioNode node, String group, String partition) {
+    public ScenarioOffsetFetch fetchOffsetPinnedTo(SimulatedNode node, String group, String partition) {
         return new ScenarioOffsetFetch(story, node, group, partition);
     }
 
@@ -126,17 +127,22 @@ public final class Scenario implements AutoCloseable {
      *
      * @throws IllegalArgumentException if there is none
      */
-    public ScenarioNode node(int id) {
-        return nodes.get(cluster().nodes().indexOf(cluster().node(id)));
+    public SimulatedNode node(int id) {
+        return cluster().node(id);
     }
 
     /** All nodes, by id. */
-    public List<ScenarioNode> nodes() {
-        return nodes;
+    public List<SimulatedNode> nodes() {
+        return cluster().nodes();
+    }
+
+    /** Begins an expectation about a node. */
+    public NodeExpectations expect(SimulatedNode node) {
+        return new NodeExpectations(story, node);
     }
 
     /** A node's copy of the metadata log. */
-    public ScenarioMetadataLog metadataLogOf(ScenarioNode node) {
+    public ScenarioMetadataLog metadataLogOf(SimulatedNode node) {
         return new ScenarioMetadataLog(story, node);
     }
 
@@ -145,9 +151,9 @@ public final class Scenario implements AutoCloseable {
      * nodes stay stopped. The metadata after the backup is lost, but no record of a topic that it has may be.
      */
     public Scenario recoverQuorumFrom(MetadataBackup backup) {
-        nodes.forEach(node -> metadataLogOf(node.kill()).lose());
+        nodes().forEach(node -> metadataLogOf(node.kill()).lose());
         cluster().oracle().beforeQuorumRecovery(backup.endOffset());
-        nodes.stream().filter(node -> node.node().isController())
+        cluster().controllers()
                 .forEach(node -> metadataLogOf(node).recoverFrom(backup));
         return this;
     }
@@ -175,22 +181,22 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** Waits for a leader of a partition, such as {@code orders-0}, and returns it. */
-    public ScenarioNode leaderOf(String partition) {
+    public SimulatedNode leaderOf(String partition) {
         return expectLeader(partition, "has a leader", PartitionImage::hasLeader);
     }
 
     /** Expects that another node than this one becomes the leader. */
-    public ScenarioNode expectLeaderOtherThan(String partition, ScenarioNode node) {
+    public SimulatedNode expectLeaderOtherThan(String partition, SimulatedNode node) {
         return expectLeader(partition, "has another leader than " + node,
                 image -> image.hasLeader() && image.leader() != node.id());
     }
 
     /** Expects that this node becomes the leader. */
-    public ScenarioNode expectLeader(String partition, ScenarioNode node) {
+    public SimulatedNode expectLeader(String partition, SimulatedNode node) {
         return expectLeader(partition, "has the leader " + node, image -> image.leader() == node.id());
     }
 
-    private ScenarioNode expectLeader(String name, String what, Predicate<PartitionImage> condition) {
+    private SimulatedNode expectLeader(String name, String what, Predicate<PartitionImage> condition) {
         TopicPartition partition = Story.partition(name);
         cluster().awaitUntil(partition + " " + what, () -> story.image(partition) != null
                 && condition.test(story.image(partition)), () -> story.text(partition));
@@ -209,9 +215,9 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** The other replicas of a partition, in their order. */
-    public List<ScenarioNode> followersOf(String name) {
-        ScenarioNode leader = leaderOf(name);
-        List<ScenarioNode> followers = new ArrayList<>();
+    public List<SimulatedNode> followersOf(String name) {
+        SimulatedNode leader = leaderOf(name);
+        List<SimulatedNode> followers = new ArrayList<>();
         for (int id : story.requireImage(Story.partition(name)).replicas()) {
             if (id != leader.id()) {
                 followers.add(node(id));
@@ -221,18 +227,18 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** Expects that the ISR becomes exactly these nodes. */
-    public Scenario expectIsr(String name, ScenarioNode... nodes) {
+    public Scenario expectIsr(String name, SimulatedNode... nodes) {
         TopicPartition partition = Story.partition(name);
-        List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
+        List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         cluster().awaitUntil("the ISR of " + partition + " is " + wanted,
                 () -> sorted(story.requireImage(partition).isr()).equals(wanted), () -> story.text(partition));
         return this;
     }
 
     /** Expects that the eligible leader replicas (KIP-966) become exactly these nodes. */
-    public Scenario expectEligible(String name, ScenarioNode... nodes) {
+    public Scenario expectEligible(String name, SimulatedNode... nodes) {
         TopicPartition partition = Story.partition(name);
-        List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
+        List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         cluster().awaitUntil("the ELR of " + partition + " is " + wanted,
                 () -> sorted(story.requireImage(partition).elr()).equals(wanted), () -> story.text(partition));
         return this;
@@ -245,21 +251,21 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** Waits for an active controller, and returns it. */
-    public ScenarioNode controller() {
+    public SimulatedNode controller() {
         cluster().awaitUntil("there is a controller", () -> cluster().lastElection().nodeId() >= 0,
                 () -> "none was elected");
         return node(cluster().lastElection().nodeId());
     }
 
     /** Expects that another node than this one becomes the active controller. */
-    public ScenarioNode expectControllerOtherThan(ScenarioNode node) {
+    public SimulatedNode expectControllerOtherThan(SimulatedNode node) {
         cluster().awaitUntil("another controller than " + node, () -> cluster().lastElection().nodeId() != node.id(),
                 () -> "node " + cluster().lastElection().nodeId());
         return controller();
     }
 
     /** Expects that this node is elected controller. */
-    public Scenario expectController(ScenarioNode node) {
+    public Scenario expectController(SimulatedNode node) {
         int before = cluster().lastElection().epoch();
         cluster().awaitUntil(node + " is elected controller",
                 () -> cluster().lastElection().epoch() > before && cluster().lastElection().nodeId() == node.id(),
@@ -268,7 +274,7 @@ public final class Scenario implements AutoCloseable {
     }
 
     /** Expects an election of a controller, perhaps the same one, in a new epoch. */
-    public ScenarioNode expectElection() {
+    public SimulatedNode expectElection() {
         int before = cluster().lastElection().epoch();
         cluster().awaitUntil("a controller is elected in an epoch behind " + before,
                 () -> cluster().lastElection().epoch() > before, () -> "there was no election");

@@ -3,6 +3,7 @@ package dev.seedlog.sim.scenario;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminListener;
 import dev.seedlog.sim.workload.admin.CommandedAdmin;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 final class ScenarioAdmin {
 
     private final Story story;
-    private final @Nullable ScenarioNode pinnedTo;
+    private final @Nullable SimulatedNode pinnedTo;
     private @Nullable CommandedAdmin admin;
 
     /** Creates a client that only connects to {@code pinnedTo}, unless that is null. */
-    ScenarioAdmin(Story story, @Nullable ScenarioNode pinnedTo) {
+    ScenarioAdmin(Story story, @Nullable SimulatedNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }

@@ -3,6 +3,7 @@ package dev.seedlog.sim.scenario;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ final class ScenarioClients implements Clients {
     }
 
     /** Creates a producer. It only connects to {@code pinnedTo}, unless that is null. */
-    ScenarioProducer producer(@Nullable ScenarioNode pinnedTo) {
+    ScenarioProducer producer(@Nullable SimulatedNode pinnedTo) {
         ScenarioProducer producer = new ScenarioProducer(story, pinnedTo);
         producers.add(producer);
         return producer;

@@ -4,6 +4,7 @@ import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.sim.workload.admin.CommandedAdmin;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class ScenarioCommit {
     private final Story story;
     private String outcome = "no response";
 
-    ScenarioCommit(Story story, @Nullable ScenarioNode pinnedTo, String group, String partition, long offset) {
+    ScenarioCommit(Story story, @Nullable SimulatedNode pinnedTo, String group, String partition, long offset) {
         this.story = story;
         CommandedAdmin admin = new CommandedAdmin(story.workload(), PATIENT);
         var client = story.client("committer", admin);

@@ -2,6 +2,7 @@ package dev.seedlog.sim.scenario;
 
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioConsumer {
 
     private final Story story;
-    private final @Nullable ScenarioNode pinnedTo;
+    private final @Nullable SimulatedNode pinnedTo;
 
-    ScenarioConsumer(Story story, @Nullable ScenarioNode pinnedTo) {
+    ScenarioConsumer(Story story, @Nullable SimulatedNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }
@@ -34,7 +35,7 @@ public final class ScenarioConsumer {
 
     private AuditorProgram reader() {
         return new AuditorProgram(pinnedTo == null ? story.workload()
-                : story.workload(List.of(pinnedTo.node().address()), story.topics()), Story.calm(), false);
+                : story.workload(List.of(pinnedTo.address()), story.topics()), Story.calm(), false);
     }
 
     private String begin(AuditorProgram reader) {

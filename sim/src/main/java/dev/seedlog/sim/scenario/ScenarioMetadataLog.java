@@ -5,6 +5,7 @@ import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.sim.fault.MetadataFiles;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioMetadataLog {
 
     private final Story story;
-    private final ScenarioNode node;
+    private final SimulatedNode node;
     private final MetadataFiles files;
 
-    ScenarioMetadataLog(Story story, ScenarioNode node) {
+    ScenarioMetadataLog(Story story, SimulatedNode node) {
         this.story = story;
         this.node = node;
-        this.files = new MetadataFiles(node.node().machine().disk(), node.node().logDirs().get(0));
+        this.files = new MetadataFiles(node.machine().disk(), node.logDirs().get(0));
     }
 
     /** Flips a bit in the first batch of the log. */
@@ -64,10 +65,10 @@ public final class ScenarioMetadataLog {
      *
      * @param sources the nodes whose copies the operator brings to this one
      */
-    public ScenarioMetadataLog recoverFrom(ScenarioNode... sources) {
-        SimNode machine = node.node().machine();
+    public ScenarioMetadataLog recoverFrom(SimulatedNode... sources) {
+        SimNode machine = node.machine();
         List<String> paths = new ArrayList<>();
-        for (ScenarioNode source : sources) {
+        for (SimulatedNode source : sources) {
             paths.add("/copy-of-" + source.id());
             new ScenarioMetadataLog(story, source).files.copyTo(story.cluster().world(), machine,
                     paths.get(paths.size() - 1));
@@ -78,7 +79,7 @@ public final class ScenarioMetadataLog {
     /** Runs {@code seedlog recover --execute} on the stopped node, with a backup that the operator brings to it. */
     ScenarioMetadataLog recoverFrom(MetadataBackup backup) {
         String path = "/backup-to-" + backup.endOffset();
-        backup.copyTo(story.cluster().world(), node.node().machine(), path);
+        backup.copyTo(story.cluster().world(), node.machine(), path);
         return recover(List.of(path));
     }
 
@@ -94,9 +95,9 @@ public final class ScenarioMetadataLog {
     }
 
     private ScenarioMetadataLog recover(List<String> paths) {
-        SimNode machine = node.node().machine();
-        node.node().server().recover(new RecoverOptions(paths, null, true), story.cluster()::note);
-        node.expectDown();
+        SimNode machine = node.machine();
+        node.server().recover(new RecoverOptions(paths, null, true), story.cluster()::note);
+        new NodeExpectations(story, node).down();
         if (machine.fatalReason() != null) {
             throw story.cluster().failure(node + " is recovered", machine.fatalReason());
         }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.GroupCalls;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 
 /** An OffsetFetch request for one partition, without retries. */
@@ -13,7 +14,7 @@ public final class ScenarioOffsetFetch {
     private final String what;
     private final ScenarioAdmin.Outcome<Long> outcome;
 
-    ScenarioOffsetFetch(Story story, ScenarioNode pinnedTo, String group, String name) {
+    ScenarioOffsetFetch(Story story, SimulatedNode pinnedTo, String group, String name) {
         this.story = story;
         this.what = "the committed offset of " + name + " for " + group;
         TopicPartition partition = Story.partition(name);

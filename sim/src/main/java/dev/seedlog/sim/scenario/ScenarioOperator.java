@@ -28,8 +28,8 @@ public final class ScenarioOperator {
     }
 
     /** Starts to reassign a partition, such as {@code orders-0}, to these nodes. */
-    public ScenarioOperator move(String partition, ScenarioNode... nodes) {
-        List<Integer> ids = Stream.of(nodes).map(ScenarioNode::id).toList();
+    public ScenarioOperator move(String partition, SimulatedNode... nodes) {
+        List<Integer> ids = Stream.of(nodes).map(SimulatedNode::id).toList();
         admin.have(partition + " is to be on " + ids, PlacementCalls.reassign(Story.partition(partition), ids));
         return this;
     }

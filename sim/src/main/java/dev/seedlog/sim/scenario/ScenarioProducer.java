@@ -7,6 +7,7 @@ import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ProducerSettings;
 import dev.seedlog.sim.workload.partition.CommandedProducer;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.testkit.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,13 @@ public final class ScenarioProducer {
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     private final Story story;
-    private final @Nullable ScenarioNode pinnedTo;
+    private final @Nullable SimulatedNode pinnedTo;
     private short acks = ALL;
     private @Nullable TopicPartition partition;
     private @Nullable CommandedProducer program;
     private String name = "a producer";
 
-    ScenarioProducer(Story story, @Nullable ScenarioNode pinnedTo) {
+    ScenarioProducer(Story story, @Nullable SimulatedNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }
@@ -155,7 +156,7 @@ public final class ScenarioProducer {
         ClientSettings client = pinned ? new ClientSettings("pinned", 2 * PINNED_TIMEOUT_MS * Story.MILLI,
                 50 * Story.MILLI, Story.SECOND, Map.of()) : Story.calm();
         program = new CommandedProducer(
-                pinned ? story.workload(List.of(requireNonNull(pinnedTo).node().address()), story.topics())
+                pinned ? story.workload(List.of(requireNonNull(pinnedTo).address()), story.topics())
                         : story.workload(),
                 client, settings);
         SimNode machine = story.client("producer", program);

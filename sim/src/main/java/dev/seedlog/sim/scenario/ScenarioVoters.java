@@ -7,6 +7,7 @@ import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.QuorumCalls;
 import dev.seedlog.client.QuorumCalls.Quorum;
 import dev.seedlog.client.QuorumCalls.Replica;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class ScenarioVoters {
     }
 
     /** Adds a controller as a voter, with retries. */
-    public ScenarioVoters add(ScenarioNode node) {
+    public ScenarioVoters add(SimulatedNode node) {
         ErrorCode error = ErrorCode.NONE;
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             Quorum quorum = quorum();
@@ -56,12 +57,12 @@ public final class ScenarioVoters {
         throw story.cluster().failure(node + " becomes a voter", error.name());
     }
 
-    private static AdminCall<Void> addition(ScenarioNode node, Uuid directory) {
-        return QuorumCalls.addVoter(node.id(), directory, LISTENER, node.node().controllerAddress());
+    private static AdminCall<Void> addition(SimulatedNode node, Uuid directory) {
+        return QuorumCalls.addVoter(node.id(), directory, LISTENER, node.controllerAddress());
     }
 
     /** Removes a voter, with retries. */
-    public ScenarioVoters remove(ScenarioNode node) {
+    public ScenarioVoters remove(SimulatedNode node) {
         ErrorCode error = ErrorCode.NONE;
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             Uuid directory = directory(quorum().voters(), node);
@@ -76,8 +77,8 @@ public final class ScenarioVoters {
     }
 
     /** Expects exactly these voters. */
-    public ScenarioVoters expect(ScenarioNode... nodes) {
-        List<Integer> wanted = Stream.of(nodes).map(ScenarioNode::id).sorted().toList();
+    public ScenarioVoters expect(SimulatedNode... nodes) {
+        List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         List<Integer> found = quorum().voters().stream().map(Replica::id).sorted().toList();
         if (!found.equals(wanted)) {
             throw story.cluster().failure("the voters are " + wanted, "they are " + found);
@@ -85,7 +86,7 @@ public final class ScenarioVoters {
         return this;
     }
 
-    private static @Nullable Uuid directory(List<Replica> replicas, ScenarioNode node) {
+    private static @Nullable Uuid directory(List<Replica> replicas, SimulatedNode node) {
         return replicas.stream().filter(replica -> replica.id() == node.id() && !replica.directoryId().isZero())
                 .max((one, other) -> Long.compare(one.logEndOffset(), other.logEndOffset()))
                 .map(Replica::directoryId).orElse(null);

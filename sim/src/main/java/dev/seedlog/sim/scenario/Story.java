@@ -108,9 +108,9 @@ final class Story {
     }
 
     /** Limits a client to one node. */
-    void pin(SimNode client, ScenarioNode to) {
+    void pin(SimNode client, SimulatedNode to) {
         cluster.world().network().partition(List.of(client),
-                cluster.nodes().stream().filter(node -> node != to.node()).map(SimulatedNode::machine).toList());
+                cluster.nodes().stream().filter(node -> node != to).map(SimulatedNode::machine).toList());
         cluster.note(client.name() + " reaches only " + to);
     }
 

@@ -152,9 +152,8 @@ class TimelinePage {
   /** Filters by the subject of a violation, and puts the cursor on it. */
   selectViolation(violation) {
     const {model, chart} = this;
-    const words = violation.what.split(/[\s,:;]+/);
-    const named = type => model.namesOf(type).find(name => name === violation.subject || words.includes(name)) ?? '';
-    byId('partition').value = model.subjects.has(`partition ${violation.subject}`) ? violation.subject : named('partition');
+    const named = type => model.namesOf(type).find(name => name === violation.subjects[type]) ?? '';
+    byId('partition').value = named('partition');
     byId('group').value = named('group');
     byId('client').value = '';
     Object.assign(chart, {violation, selected: undefined, cursor: violation.end});

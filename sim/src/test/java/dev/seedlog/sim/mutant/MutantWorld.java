@@ -17,7 +17,7 @@ import net.bytebuddy.pool.TypePool;
 final class MutantWorld extends ClassLoader {
 
     private static final String OURS = "dev.seedlog.";
-    /** SLF4J has one provider in a JVM, and timelines need its lines. */
+    /** SLF4J has one provider in a JVM. */
     private static final String LOGGING = "dev.seedlog.logging.";
 
     private final List<Bug> bugs;

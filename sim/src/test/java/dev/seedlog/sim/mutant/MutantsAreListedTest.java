@@ -9,6 +9,7 @@ import dev.seedlog.histories.partitionlog.Anomaly;
 import dev.seedlog.histories.register.RegisterChecker;
 import dev.seedlog.histories.transaction.TransactionAnomaly;
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.oracle.ClusterOracle;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class MutantsAreListedTest {
             "^\\| `([\\w-]+)` \\| `([A-Z_]+)` \\| `([a-z-]+)` \\| `[\\w-]+`.* \\| [A-Z].* \\|$");
     private static final Pattern WITHOUT = Pattern.compile("^\\| `([\\w-]*[a-z][\\w-]*)` \\| ([A-Z]).* \\|$");
     private static final Pattern REPORTED =
-            Pattern.compile("(?:broken|new Violation)\\(\\s*(?:[^\",;?]+ \\? )?\"([a-z-]+)\"(?: : \"([a-z-]+)\")?");
+            Pattern.compile("(?:broken|aborted|new Violation)\\(\\s*(?:[^\",;?]+ \\? )?\"([a-z-]+)\"(?: : \"([a-z-]+)\")?");
     private static final Pattern STORY = Pattern.compile("^\\| `([A-Z_]+)` \\| .* \\| `([a-z]+[A-Z][a-zA-Z]+)` \\|$");
 
     private static List<String> found(Pattern row) throws IOException {
@@ -117,7 +118,7 @@ class MutantsAreListedTest {
         for (Pattern table : List.of(CHECK, COMPANY, WITHOUT)) {
             found(table).forEach(row -> listed.add(row.substring(0, row.indexOf(' '))));
         }
-        SortedSet<String> reported = new TreeSet<>(List.of(RegisterChecker.NONLINEARIZABLE));
+        SortedSet<String> reported = new TreeSet<>(List.of(RegisterChecker.NONLINEARIZABLE, ClusterOracle.NO_PROGRESS));
         for (Class<?> names : List.of(Anomaly.class, GroupAnomaly.class, TransactionAnomaly.class,
                 ListAnomaly.class)) {
             for (Field name : names.getFields()) {

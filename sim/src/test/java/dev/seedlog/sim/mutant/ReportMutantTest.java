@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.fault.SingleFault;
 import dev.seedlog.sim.report.Report;
-import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -26,10 +23,7 @@ class ReportMutantTest {
     public static final class ReportOfSeed implements BiFunction<String, Long, String> {
         @Override
         public String apply(String faults, Long seed) {
-            SeedResult result = SingleFault.run(seed, null);
-            StringWriter text = new StringWriter();
-            Report.print(new PrintWriter(text), result.violations(), result.timelines());
-            return text.toString();
+            return Report.of(SingleFault.run(seed, null));
         }
     }
 

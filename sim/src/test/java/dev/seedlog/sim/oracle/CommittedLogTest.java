@@ -35,14 +35,14 @@ class CommittedLogTest {
     /** The first committed record that a replica lacks, or null. */
     private static String missing(CommittedLog log, ReplicaLog replica, boolean compacted) {
         Deque<String> wrong = new ArrayDeque<>();
-        log.checkComplete(replica, compacted, wrong::add);
+        log.checkComplete(replica, compacted, (at, what) -> wrong.add(what));
         return wrong.peek();
     }
 
     /** Commits records, and returns the first contradiction or null. */
     private static String commit(CommittedLog log, ReplicaLog replica, long highWatermark, boolean mayReplace) {
         Deque<String> wrong = new ArrayDeque<>();
-        log.commit(replica, highWatermark, mayReplace, wrong::add);
+        log.commit(replica, highWatermark, mayReplace, (at, what) -> wrong.add(what));
         return wrong.peek();
     }
 

@@ -93,7 +93,7 @@ class PageTest {
         for (Mark.Kind kind : Mark.Kind.values()) {
             assertTrue(marks.stream().anyMatch(mark -> mark.get(0).equals(kind.word())), kind.word());
         }
-        // Roles come from the wording of log lines.
+
         assertTrue(marks.stream().anyMatch(mark -> mark.get(4).equals("leader, epoch 0")));
     }
 }

@@ -7,6 +7,7 @@ import static dev.seedlog.testkit.SeedlogCluster.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class ClassicStoriesTest {
             var old = t.leaderOf("orders-0").isolateFromBrokers();
             t.producerPinnedTo(old).acksAll().send(3).expectNoAck();
             t.producer().acksAll().send(5).expectAcked(5);
-            old.heal().expectTruncatedTo(10).expectCaughtUp();
+            t.expect(old.heal()).truncatedTo(10).caughtUp();
             t.consumer().expectReadsExactly(15);
         }
     }
@@ -36,8 +37,8 @@ class ClassicStoriesTest {
             second.kill();
             var third = t.expectLeaderOtherThan("orders-0", second);
             producer.send(5).expectAcked(20);
-            second.start().expectCaughtUp();
-            third.expectCaughtUp();
+            t.expect(second.start()).caughtUp();
+            t.expect(third).caughtUp();
             t.consumer().expectReadsExactly(20);
         }
     }
@@ -47,16 +48,16 @@ class ClassicStoriesTest {
         try (var t = Scenario.on(simulated(2).brokers(3).controllers(1)).topic("orders", minIsr(1))) {
             var producer = t.producer().acksAll().send(5).expectAcked(5);
             var last = t.leaderOf("orders-0");
-            List<ScenarioNode> followers = t.followersOf("orders-0");
-            followers.forEach(ScenarioNode::kill);
+            List<SimulatedNode> followers = t.followersOf("orders-0");
+            followers.forEach(SimulatedNode::kill);
             t.expectIsr("orders-0", last);
             producer.send(5).expectAcked(10);
             last.kill();
-            followers.forEach(ScenarioNode::start);
+            followers.forEach(SimulatedNode::start);
             t.expectLeaderless("orders-0", 15_000);
             last.start();
             t.expectLeader("orders-0", last);
-            followers.forEach(ScenarioNode::expectCaughtUp);
+            followers.forEach(each -> t.expect(each).caughtUp());
             t.consumer().expectReadsExactly(10);
         }
     }
@@ -70,7 +71,7 @@ class ClassicStoriesTest {
             preferred.stop();
             t.expectLeaderOtherThan("orders-0", preferred);
             producer.send(5).expectAcked(10);
-            preferred.start().expectCaughtUp();
+            t.expect(preferred.start()).caughtUp();
             t.expectLeader("orders-0", preferred);
             producer.send(5).expectAcked(15);
             t.consumer().expectReadsExactly(15);
@@ -91,7 +92,7 @@ class ClassicStoriesTest {
             slow.heal();
             t.expectIsr("orders-0", leader, other, slow);
             producer.expectProgress(10).rest().expectAllAcked();
-            slow.expectCaughtUp();
+            t.expect(slow).caughtUp();
             t.consumer().expectReadsExactly(producer.acked());
         }
     }
@@ -102,12 +103,12 @@ class ClassicStoriesTest {
             try (var t = Scenario.on(simulated(seed).brokers(3).controllers(3)).topic("orders")) {
                 var old = t.controller();
                 var creation = t.beginTopic("payments", partitions(10), replicas(3));
-                old.killWhenItWrites();
-                old.expectDown();
+                old.killInWritingTurn();
+                t.expect(old).down();
                 t.expectControllerOtherThan(old);
                 creation.expectCreated();
                 t.producer().to("payments-9").send(5).expectAcked(5);
-                old.start().expectServing();
+                old.start().awaitServing();
                 t.consumer().expectReadsExactly(5);
             }
         }
@@ -119,11 +120,11 @@ class ClassicStoriesTest {
             t.producer().send(5).expectAcked(5);
             var paused = t.leaderOf("orders-0").pause();
             t.producerPinnedTo(paused).acksLeader().send(3).expectNoAck();
-            paused.expectFenced();
+            t.expect(paused).fenced();
             t.expectLeaderOtherThan("orders-0", paused);
             t.producer().send(5).expectAcked(5);
             paused.resume();
-            paused.expectServing().expectCaughtUp();
+            t.expect(paused.awaitServing()).caughtUp();
             t.consumer().expectReadsExactly(10);
         }
     }
@@ -141,7 +142,7 @@ class ClassicStoriesTest {
             assertEquals(acked, producer.acked(), "the paused broker is still in the ISR");
             t.runFor(1_000);
             assertTrue(producer.acked() > acked, "the session of 9 s includes the quorum's fetch timeout of 2 s");
-            controller.resume().expectServing();
+            controller.resume().awaitServing();
         }
     }
 
@@ -185,7 +186,7 @@ class ClassicStoriesTest {
             var lost = t.followersOf("orders-0").get(0).loseDisk();
             var other = t.followersOf("orders-0").get(1);
             t.expectIsr("orders-0", leader, other);
-            lost.start().expectCaughtUp();
+            t.expect(lost.start()).caughtUp();
             producer.send(5).expectAcked(15);
             leader.kill();
             other.kill();
@@ -201,10 +202,10 @@ class ClassicStoriesTest {
             t.producer().send(10).expectAcked(10);
             var last = t.leaderOf("orders-0");
             var followers = t.followersOf("orders-0");
-            followers.forEach(ScenarioNode::kill);
+            followers.forEach(SimulatedNode::kill);
             t.expectIsr("orders-0", last).expectEligible("orders-0");
             last.kill();
-            followers.forEach(ScenarioNode::start);
+            followers.forEach(SimulatedNode::start);
             t.expectLeaderless("orders-0", 15_000).expectIsr("orders-0", last);
             last.start();
             t.expectLeader("orders-0", last);
@@ -218,9 +219,9 @@ class ClassicStoriesTest {
             var producer = t.producer().sendEvery(50).expectProgress(5);
             t.upgradeTo("3.9").upgradeTo("4.3");
             producer.expectProgress(5);
-            t.nodes().forEach(ScenarioNode::expectNamesItsDirectories);
+            t.nodes().forEach(node -> t.expect(node).namedItsDirectories());
             var old = t.leaderOf("orders-0").kill();
-            old.start().expectCaughtUp();
+            t.expect(old.start()).caughtUp();
             producer.expectProgress(5).rest().expectAllAcked();
             t.consumer().expectReadsExactly(producer.acked());
         }
@@ -233,13 +234,15 @@ class ClassicStoriesTest {
                         .topic("orders", minIsr(1))) {
             var producer = t.producer().send(5).expectAcked(5);
             var leader = t.leaderOf("orders-0");
-            var follower = t.followersOf("orders-0").get(0).expectCaughtUp().kill();
+            var follower = t.followersOf("orders-0").get(0);
+            t.expect(follower).caughtUp();
+            follower.kill();
             t.expectIsr("orders-0", leader);
             producer.send(3).expectAcked(8);
             leader.kill();
             follower.start();
             t.expectLeader("orders-0", follower);
-            leader.start().expectTruncatedTo(5).expectCaughtUp();
+            t.expect(leader.start()).truncatedTo(5).caughtUp();
             t.consumer().expectReadsExactly(5);
         }
     }
@@ -254,7 +257,7 @@ class ClassicStoriesTest {
                 t.runFor(loadingMs);
                 controller.stop().start();
             }
-            controller.expectServing();
+            controller.awaitServing();
         }
     }
 }

@@ -7,6 +7,7 @@ import static dev.seedlog.sim.scenario.TopicOption.setting;
 import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
 import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import org.junit.jupiter.api.Test;
 
@@ -46,16 +47,16 @@ class HardStoriesTest {
             t.producer().send(10).expectAcked(10);
             preferred.kill();
             t.expectLeaderOtherThan("orders-0", preferred);
-            preferred.start().expectCaughtUp();
+            t.expect(preferred.start()).caughtUp();
             t.expectLeader("orders-0", preferred);
             // The node must know that it leads again. Otherwise it accepts no records, and none would be truncated
             // later.
             t.runFor(200);
-            preferred.isolateFromNodes();
+            preferred.isolate();
             t.producerPinnedTo(preferred).send(3).expectNoAck();
             t.expectLeaderOtherThan("orders-0", preferred);
             t.producer().send(5).expectAcked(5);
-            preferred.heal().expectTruncatedTo(10).expectCaughtUp();
+            t.expect(preferred.heal()).truncatedTo(10).caughtUp();
             t.consumer().expectReadsExactly(15);
         }
     }
@@ -64,12 +65,12 @@ class HardStoriesTest {
     void aDivergedReplicaIsNotInSync() {
         try (var t = Scenario.on(threeBrokers(3)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
-            var old = t.leaderOf("orders-0").isolateFromNodes();
+            var old = t.leaderOf("orders-0").isolate();
             t.producerPinnedTo(old).send(8).expectNoAck();
             var leader = t.expectLeaderOtherThan("orders-0", old);
             t.producer().send(5).expectAcked(5);
             leader.slowLinkTo(old, 1_000);
-            old.heal().expectInSync("orders-0").expectCaughtUp();
+            t.expect(old.heal()).inSync("orders-0").caughtUp();
             t.consumer().expectReadsExactly(15);
         }
     }
@@ -89,12 +90,12 @@ class HardStoriesTest {
     private static void divergeFromDeletedRecords(int ofOldLeader) {
         try (var t = Scenario.on(threeBrokers(15)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
-            var old = t.leaderOf("orders-0").isolateFromNodes();
+            var old = t.leaderOf("orders-0").isolate();
             t.producerPinnedTo(old).send(ofOldLeader).expectNoAck();
             t.expectLeaderOtherThan("orders-0", old);
             t.producer().send(5).expectAcked(5);
             t.operator().deleteBefore("orders-0", 15);
-            old.heal().expectInSync("orders-0");
+            t.expect(old.heal()).inSync("orders-0");
         }
     }
 
@@ -103,11 +104,11 @@ class HardStoriesTest {
         try (var t = Scenario.on(threeBrokers(4)).topic("orders", minIsr(2))) {
             var producer = t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
-            t.followersOf("orders-0").forEach(ScenarioNode::kill);
+            t.followersOf("orders-0").forEach(SimulatedNode::kill);
             t.expectIsr("orders-0", leader);
             producer.send(5).expectNoAck();
             t.consumer().expectReadsExactly(10);
-            t.followersOf("orders-0").forEach(ScenarioNode::start);
+            t.followersOf("orders-0").forEach(SimulatedNode::start);
             producer.expectAcked(15);
         }
     }
@@ -139,9 +140,9 @@ class HardStoriesTest {
     void metadataThatAMajorityHasNotFlushedIsNotCommitted() {
         try (var t = Scenario.on(simulated(6).controllers(3).brokers(1)).topic("orders")) {
             var controller = t.controller();
-            t.nodes().stream().filter(node -> node.id() <= 3 && node != controller).forEach(ScenarioNode::stickDisk);
+            t.nodes().stream().filter(node -> node.id() <= 3 && node != controller).forEach(SimulatedNode::stickDisk);
             var creation = t.beginTopic("payments").expectNotCreated(3_000);
-            t.nodes().forEach(ScenarioNode::unstickDisk);
+            t.nodes().forEach(SimulatedNode::unstickDisk);
             creation.expectCreated();
         }
     }
@@ -149,10 +150,10 @@ class HardStoriesTest {
     @Test
     void aVoteIsNotCountedBeforeItIsDurable() {
         try (var t = Scenario.on(simulated(7).controllers(3).brokers(1)).topic("orders")) {
-            t.nodes().stream().filter(node -> node.id() <= 3).forEach(ScenarioNode::stickDisk);
+            t.nodes().stream().filter(node -> node.id() <= 3).forEach(SimulatedNode::stickDisk);
             t.controller().kill();
             t.expectNoElection(10_000);
-            t.nodes().forEach(ScenarioNode::unstickDisk);
+            t.nodes().forEach(SimulatedNode::unstickDisk);
             t.expectElection();
         }
     }
@@ -170,9 +171,9 @@ class HardStoriesTest {
     @Test
     void aVoterUnderRepairDoesNotVote() {
         try (var t = Scenario.on(simulated(11).controllers(3).brokers(1))) {
-            ScenarioNode leader = t.controller();
-            ScenarioNode damaged = t.node(leader.id() % 3 + 1);
-            ScenarioNode behind = t.node(damaged.id() % 3 + 1).kill();
+            SimulatedNode leader = t.controller();
+            SimulatedNode damaged = t.node(leader.id() % 3 + 1);
+            SimulatedNode behind = t.node(damaged.id() % 3 + 1).kill();
             t.topic("orders", partitions(1), replicas(1)).runFor(100);
             leader.kill();
             t.metadataLogOf(damaged.kill()).damageFirstBatch();
@@ -213,7 +214,7 @@ class HardStoriesTest {
             third.slowLinkTo(second, 1);
             second.start();
             t.expectController(second);
-            first.start().expectServing();
+            first.start().awaitServing();
             creation.expectCreated();
         }
     }
@@ -235,9 +236,9 @@ class HardStoriesTest {
             t.expectEligible("orders-0", second).expectLeaderless("orders-0", 5_000);
             second.start();
             t.expectLeader("orders-0", second);
-            last.expectCaughtUp();
+            t.expect(last).caughtUp();
             producer.send(5).expectAcked(20);
-            first.start().expectCaughtUp();
+            t.expect(first.start()).caughtUp();
             t.consumer().expectReadsExactly(20);
         }
     }
@@ -248,16 +249,16 @@ class HardStoriesTest {
             var producer = t.producer().send(10).expectAcked(10);
             var last = t.leaderOf("orders-0");
             var followers = t.followersOf("orders-0");
-            followers.forEach(ScenarioNode::kill);
+            followers.forEach(SimulatedNode::kill);
             t.expectIsr("orders-0", last);
             producer.send(5).expectAcked(15);
             last.powerCut();
             t.expectIsr("orders-0").expectEligible("orders-0", last);
-            followers.forEach(ScenarioNode::start);
+            followers.forEach(SimulatedNode::start);
             t.expectLeaderless("orders-0", 10_000);
             last.start();
-            t.expectLeader("orders-0", last).expectServing();
-            followers.forEach(ScenarioNode::expectCaughtUp);
+            t.expectLeader("orders-0", last).awaitServing();
+            followers.forEach(each -> t.expect(each).caughtUp());
             t.consumer().expectReadsExactly(15);
         }
     }
@@ -304,12 +305,12 @@ class HardStoriesTest {
                 .config("offsets.topic.replication.factor", "3").config("offsets.commit.timeout.ms", "90000"))
                 .topic("orders")) {
             t.commit("billing", "orders-0", 1).expectAcked();
-            var old = t.leaderOf("__consumer_offsets-0").isolateFromNodes();
+            var old = t.leaderOf("__consumer_offsets-0").isolate();
             var lost = t.commitPinnedTo(old, "billing", "orders-0", 2).expectNoAck(1_000);
             var next = t.expectLeaderOtherThan("__consumer_offsets-0", old);
             t.commitPinnedTo(next, "billing", "orders-0", 3).expectAcked();
             t.commitPinnedTo(next, "billing", "orders-0", 4).expectAcked();
-            old.heal().expectCaughtUp();
+            t.expect(old.heal()).caughtUp();
             lost.expectNoAck(10_000);
         }
     }
@@ -323,7 +324,7 @@ class HardStoriesTest {
             t.commit("billing", "orders-0", 1).expectAcked();
             var old = t.leaderOf("__consumer_offsets-0");
             t.fetchOffsetPinnedTo(old, "billing", "orders-0").expectOffset(1);
-            old.isolateFromNodes();
+            old.isolate();
             var next = t.expectLeaderOtherThan("__consumer_offsets-0", old);
             t.commitPinnedTo(next, "billing", "orders-0", 2).expectAcked();
             t.fetchOffsetPinnedTo(old, "billing", "orders-0").expectError(ErrorCode.NOT_COORDINATOR);
@@ -342,20 +343,22 @@ class HardStoriesTest {
             var leader = t.leaderOf("orders-0");
             var producer = t.producer().send(1).expectAcked(1);
             // The restart flushes the log. If all of it vanished, the report of that would outdate the proposal anyway.
-            var follower = t.followersOf("orders-0").get(0).stop().start().expectServing().expectInSync("orders-0")
-                    .isolateFrom(leader);
+            var follower = t.followersOf("orders-0").get(0).stop().start().awaitServing();
+            t.expect(follower).inSync("orders-0");
+            follower.isolateFrom(leader);
             producer.send(9);
             t.expectIsr("orders-0", leader);
             producer.expectAcked(10);
             leader.slowLinkTo(t.controller(), 2_000);
             follower.heal();
             t.runFor(1_000);
-            follower.kill().expectFenced().powerCut().isolateFrom(leader).start().expectServing();
+            t.expect(follower.kill()).fenced();
+            follower.powerCut().isolateFrom(leader).start().awaitServing();
             t.runFor(2_000);
             leader.kill();
             t.runFor(12_000);
             leader.slowLinkTo(t.controller(), 1).start();
-            follower.heal().expectCaughtUp();
+            t.expect(follower.heal()).caughtUp();
             t.consumer().expectReadsExactly(10);
         }
     }
@@ -366,11 +369,12 @@ class HardStoriesTest {
         try (var t = Scenario.on(threeBrokers(17)).topic("orders", replicas(2), minIsr(2))) {
             t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
-            var follower = t.followersOf("orders-0").get(0).loseDisk().isolateFrom(leader).start().expectServing();
+            var follower = t.followersOf("orders-0").get(0).loseDisk().isolateFrom(leader).start().awaitServing();
             var added = t.node(4).isolateFrom(follower);
             t.operator().move("orders-0", added, follower);
-            added.expectInSync("orders-0").powerCut().start().expectServing();
-            follower.heal().expectCaughtUp();
+            t.expect(added).inSync("orders-0");
+            added.powerCut().start().awaitServing();
+            t.expect(follower.heal()).caughtUp();
             t.consumer().expectReadsExactly(10);
         }
     }
@@ -397,10 +401,10 @@ class HardStoriesTest {
     void aLeaderKilledDuringAPauseHasNotCommittedItsLastTurn() {
         try (var t = Scenario.on(simulated(5).brokers(1).controllers(1)).topic("orders")) {
             t.producer().send(10).expectAcked(10);
-            var leader = t.leaderOf("orders-0").pauseWhenItWrites();
+            var leader = t.leaderOf("orders-0").pauseInWritingTurn();
             var producer = t.producer().send(1);
             t.runFor(1_000);
-            leader.kill().start().expectServing();
+            leader.kill().start().awaitServing();
             producer.expectAcked(1);
             t.consumer().expectReadsExactly(11);
         }

@@ -22,12 +22,12 @@ class LossStoriesTest {
         try (var t = Scenario.on(twoBrokers(1).feature("eligible.leader.replicas.version", 0))
                 .topic("orders", minIsr(1), setting("unclean.leader.election.enable", "true"))) {
             t.producer().send(10).expectAcked(10);
-            var old = t.leaderOf("orders-0").isolateFromNodes();
+            var old = t.leaderOf("orders-0").isolate();
             var next = t.expectLeaderOtherThan("orders-0", old);
-            next.loseDisk().start().expectServing();
+            next.loseDisk().start().awaitServing();
             t.producer().send(5).expectAcked(5);
             t.consumerPinnedTo(old).expectReadsExactly(10);
-            old.heal().expectCaughtUp();
+            t.expect(old.heal()).caughtUp();
             t.consumer().expectReadsExactly(5);
         }
     }
@@ -37,8 +37,8 @@ class LossStoriesTest {
     void aReplacedDiskDoesNotEraseTheOtherReplica() {
         try (var t = Scenario.on(twoBrokers(1)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
-            var old = t.leaderOf("orders-0").isolateFromNodes();
-            t.expectLeaderOtherThan("orders-0", old).loseDisk().start().expectServing();
+            var old = t.leaderOf("orders-0").isolate();
+            t.expectLeaderOtherThan("orders-0", old).loseDisk().start().awaitServing();
             old.heal();
             t.consumer().expectReadsExactly(10);
         }
@@ -50,7 +50,8 @@ class LossStoriesTest {
                 Scenario.on(twoBrokers(2).feature("eligible.leader.replicas.version", 0)).topic("orders", minIsr(1))) {
             t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
-            var follower = t.followersOf("orders-0").get(0).expectCaughtUp();
+            var follower = t.followersOf("orders-0").get(0);
+            t.expect(follower).caughtUp();
             t.controller().stickDisk();
             // Entries that arrive during this flush are flushed together, and so committed at once.
             var creation = t.beginTopic("payments");
@@ -61,7 +62,7 @@ class LossStoriesTest {
             leader.loseDisk();
             t.controller().unstickDisk();
             creation.expectCreated();
-            leader.start().expectServing();
+            leader.start().awaitServing();
             // The last ISR member is empty, so the other replica leads.
             t.consumer().expectReadsExactly(10);
         }

@@ -6,6 +6,7 @@ import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
 import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class QuorumStoriesTest {
     @Test
     void aDamagedLeaderResignsAndIsRepairedWhileItRuns() {
         try (var t = withOrders(simulated(1).brokers(3))) {
-            ScenarioNode leader = t.controller();
+            SimulatedNode leader = t.controller();
             t.metadataLogOf(leader).damageFirstBatch().expectRepaired();
             t.expectControllerOtherThan(leader).kill();
             // The next election needs the vote of the repaired node.
@@ -37,7 +38,7 @@ class QuorumStoriesTest {
         try (var t = withOrders(simulated(2).brokers(3).dynamicVoters().config(SNAPSHOT_BYTES, "500"))) {
             t.voters().add(t.node(2)).add(t.node(3));
             t.metadataLogOf(t.node(2).stop()).damageSnapshot();
-            t.metadataLogOf(t.node(2).start().expectServing()).expectRepaired();
+            t.metadataLogOf(t.node(2).start().awaitServing()).expectRepaired();
             t.node(1).kill();
             t.expectElection();
             t.consumer().expectReadsExactly(10);
@@ -47,7 +48,7 @@ class QuorumStoriesTest {
     @Test
     void aBrokerRepairsItsCopyAndKeepsItsPartitions() {
         try (var t = withOrders(simulated(3).brokers(3).controllers(1).config(SNAPSHOT_BYTES, "500"))) {
-            ScenarioNode leader = t.leaderOf("orders-0");
+            SimulatedNode leader = t.leaderOf("orders-0");
             t.metadataLogOf(leader).damageSnapshot().expectRepaired();
             t.topic("payments").expectLeader("orders-0", leader);
             t.consumer().expectReadsExactly(10);
@@ -60,8 +61,9 @@ class QuorumStoriesTest {
                 Scenario.on(simulated(4).brokers(1).config(SNAPSHOT_BYTES, "500")).topic("orders", partitions(1))) {
             t.producer().acksAll().send(10).expectAcked(10);
             t.metadataLogOf(t.node(1).stop()).damageSnapshot();
-            t.metadataLogOf(t.node(1).start().expectFails("no other voter has a copy")).recoverFrom();
-            t.node(1).start().expectServing();
+            t.expect(t.node(1).start()).failed("no other voter has a copy");
+            t.metadataLogOf(t.node(1)).recoverFrom();
+            t.node(1).start().awaitServing();
             t.consumer().expectReadsExactly(10);
         }
     }
@@ -74,7 +76,7 @@ class QuorumStoriesTest {
             List.of(4, 5, 6).forEach(id -> t.node(id).kill());
             List.of(2, 3).forEach(id -> t.node(id).loseDisk());
             List.of(3, 2, 1).forEach(id -> t.metadataLogOf(t.node(id)).recoverFrom(t.node(4)));
-            t.nodes().forEach(ScenarioNode::start);
+            t.nodes().forEach(SimulatedNode::start);
             t.expectElection();
             t.topic("refunds").leaderOf("payments-0");
             t.consumer().expectReadsExactly(10);
@@ -89,10 +91,10 @@ class QuorumStoriesTest {
             t.metadataLogOf(t.node(1)).recoverFrom();
             List.of(2, 3).forEach(id -> t.metadataLogOf(t.node(id)).recoverFrom(t.node(1)));
             t.node(1).start();
-            t.node(2).start().expectServing();
+            t.node(2).start().awaitServing();
             // The controller cannot know that node 3 has lost its records.
             t.expectLeaderless("orders-0", 5_000).node(3).start();
-            t.expectLeader("orders-0", t.node(1)).expectInSync("orders-0");
+            t.expect(t.expectLeader("orders-0", t.node(1))).inSync("orders-0");
             t.consumer().expectReadsExactly(10);
         }
     }

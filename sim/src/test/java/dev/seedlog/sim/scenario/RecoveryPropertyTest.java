@@ -6,6 +6,7 @@ import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
 import dev.seedlog.sim.fault.MetadataBackup;
+import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,7 +47,7 @@ class RecoveryPropertyTest {
                     t.runFor(random.nextInt(3_000));
                 }
                 t.recoverQuorumFrom(backups.get(random.nextInt(backups.size())));
-                for (ScenarioNode node : shuffled(t.nodes(), random)) {
+                for (SimulatedNode node : shuffled(t.nodes(), random)) {
                     node.start();
                     t.runFor(random.nextInt(3_000));
                 }
@@ -56,28 +57,28 @@ class RecoveryPropertyTest {
         }
     }
 
-    private static void restartIfDown(Scenario t, ScenarioNode node) {
-        if (!node.node().isRunning()) {
-            node.start().node().awaitServing();
+    private static void restartIfDown(Scenario t, SimulatedNode node) {
+        if (!node.isRunning()) {
+            node.start().awaitServing();
             t.runFor(200);
         }
     }
 
     /** Does something that a copy from before does not know. */
     private static void change(Scenario t, Random random) {
-        List<ScenarioNode> brokers =
-                shuffled(t.nodes().stream().filter(node -> node.node().isBroker()).toList(), random);
+        List<SimulatedNode> brokers =
+                shuffled(t.nodes().stream().filter(node -> node.isBroker()).toList(), random);
         switch (random.nextInt(4)) {
             case 0 -> brokers.get(0).kill();
             case 1 -> brokers.get(0).stop();
             case 2 -> t.operator().move("orders-" + random.nextInt(2),
-                    brokers.subList(0, 1 + random.nextInt(2)).toArray(ScenarioNode[]::new));
+                    brokers.subList(0, 1 + random.nextInt(2)).toArray(SimulatedNode[]::new));
             default -> t.producer().send(1).expectAcked(1);
         }
     }
 
-    private static List<ScenarioNode> shuffled(List<ScenarioNode> nodes, Random random) {
-        List<ScenarioNode> copy = new ArrayList<>(nodes);
+    private static List<SimulatedNode> shuffled(List<SimulatedNode> nodes, Random random) {
+        List<SimulatedNode> copy = new ArrayList<>(nodes);
         Collections.shuffle(copy, random);
         return copy;
     }

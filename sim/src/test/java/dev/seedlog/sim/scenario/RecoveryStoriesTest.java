@@ -13,6 +13,7 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
 import dev.seedlog.wire.message.UnregisterBrokerResponse;
@@ -36,7 +37,7 @@ class RecoveryStoriesTest {
     }
 
     private static void move(Scenario t, int... ids) {
-        ScenarioNode[] nodes = Arrays.stream(ids).mapToObj(t::node).toArray(ScenarioNode[]::new);
+        SimulatedNode[] nodes = Arrays.stream(ids).mapToObj(t::node).toArray(SimulatedNode[]::new);
         t.operator().move(ORDERS, nodes);
         t.expectIsr(ORDERS, nodes).runFor(500);
     }
@@ -76,13 +77,13 @@ class RecoveryStoriesTest {
             long intactEndOffset = backUp(t).endOffset();
             long intactBytes = t.cluster().node(1).disk().size(SEGMENT);
             for (int restarts = 0; restarts < 3; restarts++) {
-                t.node(1).stop().start().expectServing();
+                t.node(1).stop().start().awaitServing();
             }
             t.producer().send(1).expectAcked(1);
             PartitionImage lost = orders(t, 0);
             long lostBrokerEpoch = t.cluster().metadata().cluster().brokerEpoch(1);
-            t.node(1).stop().node().disk().corrupt(SEGMENT, intactBytes + RecordBatch.HEADER_SIZE_BYTES, 1);
-            t.node(1).start().expectFails("seedlog recover");
+            t.node(1).stop().disk().corrupt(SEGMENT, intactBytes + RecordBatch.HEADER_SIZE_BYTES, 1);
+            t.expect(t.node(1).start()).failed("seedlog recover");
             t.cluster().oracle().beforeQuorumRecovery(intactEndOffset);
             t.metadataLogOf(t.node(1)).recoverFrom();
             start(t, 1);
@@ -129,14 +130,14 @@ class RecoveryStoriesTest {
                 .topic("orders", partitions(1), replicas(3), minIsr(2))) {
             ScenarioProducer producer = t.producer().send(10).expectAcked(10);
             MetadataBackup old = backUp(t);
-            ScenarioNode first = t.leaderOf(ORDERS);
-            ScenarioNode second = t.followersOf(ORDERS).get(0);
-            ScenarioNode third = t.followersOf(ORDERS).get(1).stop();
+            SimulatedNode first = t.leaderOf(ORDERS);
+            SimulatedNode second = t.followersOf(ORDERS).get(0);
+            SimulatedNode third = t.followersOf(ORDERS).get(1).stop();
             first.isolateFrom(second);
             producer.send(1);
             t.runFor(500);
             first.kill();
-            t.expectLeader(ORDERS, second).expectServing();
+            t.expectLeader(ORDERS, second).awaitServing();
             t.runFor(500).producerPinnedTo(second).acksLeader().send(1).expectAcked(1);
             second.kill();
             first.heal().start();

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.testkit.ClusterFailure;
+import dev.seedlog.testkit.SimulatedNode;
 import org.junit.jupiter.api.Test;
 
 /** A failed expectation ends the scenario with an explanation. */
@@ -25,11 +26,11 @@ class ScenarioTest {
     void aFailedExpectationPrintsTheStateAndTheRecentEvents() {
         try (var t = Scenario.on(simulated(3).brokers(3).controllers(1)).topic("orders", minIsr(2))) {
             var leader = t.leaderOf("orders-0");
-            t.followersOf("orders-0").forEach(ScenarioNode::kill);
+            t.followersOf("orders-0").forEach(SimulatedNode::kill);
             t.expectIsr("orders-0", leader);
             assertSays(assertThrows(ClusterFailure.class, () -> t.producer().send(2).expectAcked(2)),
                     "expected: 2 records of producer-2 are acknowledged, within 60 s",
-                    "actual: 0 of 2 acknowledged", "seed 3", "is killed", ": fenced", "-> [" + leader.id() + "]",
+                    "actual: 0 of 2 acknowledged", "seed 3", "  killed", " fenced", "-> [" + leader.id() + "]",
                     "sends 2 records");
         }
     }
@@ -87,7 +88,7 @@ class ScenarioTest {
             t.producer().send(10).expectAcked(10);
             var old = t.leaderOf("orders-0").powerCut();
             t.expectLeaderOtherThan("orders-0", old);
-            old.start().expectCaughtUp();
+            t.expect(old.start()).caughtUp();
             return t.cluster().world().trace().hex();
         }
     }

@@ -84,7 +84,8 @@ class AuthorizerMatchesKafkaTest {
             MetadataImage[] image = {applier.apply(MetadataImage.EMPTY, MetadataRecord.of(
                     dev.seedlog.wire.metadata.ProducerIdsRecord.builder().nextProducerId(1).build()), 0)};
             StandardAuthorizer ours = new StandardAuthorizer(() -> image[0], Set.of("User:root", "User:other"),
-                    allowsWithoutAcl, CLOCK, new MemoryBudget(100_000, new TimerQueue(CLOCK), Probes.NONE));
+                    allowsWithoutAcl, CLOCK, Probes.NONE,
+                    new MemoryBudget(100_000, new TimerQueue(CLOCK), Probes.NONE));
             List<Uuid> ids = new ArrayList<>();
             for (int change = 0; change < CHANGES; change++) {
                 MetadataRecord record;

@@ -16,6 +16,7 @@ import dev.seedlog.sim.report.RecordedTimeline;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.Violation;
+import dev.seedlog.sim.storm.LogFileEvents;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -122,7 +123,7 @@ final class LiveClients {
         Page drawn = new Page(spec.name() + " with seed " + live.seed(), violations.isEmpty() ? "valid" : "invalid",
                 live.history().size() + " entries", violations);
         NodeLanes nodes = new NodeLanes(drawn);
-        timeline(live).logLines().forEach(line -> nodes.addLogLine(line.nanos(), line.node(), line.text()));
+        timeline(live).eventsOfNodes().forEach(nodes::addOfRealNode);
         live.history().forEach(new OperationLanes(drawn)::accept);
         return drawn;
     }
@@ -131,7 +132,8 @@ final class LiveClients {
         RecordedTimeline timeline = new RecordedTimeline();
         live.history().forEach(timeline::accept);
         for (Map.Entry<Integer, Path> log : logs.entrySet()) {
-            timeline.log(log.getKey(), log.getValue(), live.beganMillis());
+            timeline.addNode(log.getKey(),
+                    LogFileEvents.read(log.getValue(), "node-" + log.getKey(), live.beganMillis()));
         }
         return timeline;
     }

@@ -1,14 +1,13 @@
 package dev.seedlog.sim.cli;
 
-import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.run.RunObserver;
-import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.testkit.SimulatedCluster;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the virtual time of a single run, for its progress line. */
+/** Follows the virtual time of a single run, for its progress line and its log. */
 final class RunProgress implements RunObserver {
 
     private final long durationNanos;
@@ -19,8 +18,9 @@ final class RunProgress implements RunObserver {
     }
 
     @Override
-    public void onStart(SimWorld world, ServerCluster cluster, Recorder recorder) {
-        running = world;
+    public void onStart(SimulatedCluster cluster) {
+        VirtualTimeLog.install(cluster);
+        running = cluster.world();
     }
 
     /** Reads the clock of the run without a lock, because a stale value only delays the line. */

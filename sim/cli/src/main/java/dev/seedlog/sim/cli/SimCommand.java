@@ -21,7 +21,6 @@ import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.RunGuard;
-import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.run.SeedRun;
@@ -175,7 +174,7 @@ final class SimCommand implements Callable<Integer> {
         failures = new Failures(spec.commandLine(), duration == null || json ? null : saveFolder,
                 withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds));
         firstRun = new RunProgress(SwarmDraw.draw(choice.first()));
-        RunOptions options = new RunOptions(without(), null).observedBy(choice.single() ? firstRun : RunObserver.NONE);
+        RunOptions options = new RunOptions(without(), null).observedBy(choice.single() ? firstRun : VirtualTimeLog::install);
         if (openFolder != null) {
             open = readOpenSeeds(openFolder);
         }
@@ -213,7 +212,7 @@ final class SimCommand implements Callable<Integer> {
     /** Passes the trace and the history of the first run only. A second run of the seed checks determinism. */
     private static LongFunction<SeedResult> recordingFirst(RunOptions options) {
         AtomicBoolean recorded = new AtomicBoolean();
-        RunOptions others = new RunOptions(options.without(), null);
+        RunOptions others = new RunOptions(options.without(), null).observedBy(VirtualTimeLog::install);
         return one -> SeedRun.run(one, recorded.getAndSet(true) ? others : options);
     }
 

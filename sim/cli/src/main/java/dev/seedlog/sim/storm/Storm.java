@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.live.FaultInjector;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -103,8 +105,9 @@ public final class Storm implements FaultInjector {
         node.setPaused(false);
         update(node);
         if (!expected) {
-            recorder.broken("node-failed", "node " + node.id() + " ended with status " + status + ": "
-                    + cluster.lastWords(node.id(), LAST_LINES));
+            recorder.broken("node-failed", Scope.of(Subject.node("node-" + node.id())),
+                    "node " + node.id() + " ended with status " + status + ": "
+                            + cluster.lastWords(node.id(), LAST_LINES));
             actions.in(RESTART_NANOS, () -> startAgain(node));
         }
     }

@@ -109,7 +109,7 @@ class SimCommandTest {
         assertEquals(3, lines.size(), out.toString());
         assertEquals("{\"seed\":2,\"verdict\":\"violated\",\"nanos\":61500000000,\"events\":1234,"
                 + "\"hash\":\"00000000000000ab\",\"settings\":\"" + SwarmDraw.draw(2).summary()
-                + "\",\"missedFaults\":[],\"violations\":[{\"kind\":\"lost-write\",\"subject\":\"\","
+                + "\",\"missedFaults\":[],\"violations\":[{\"kind\":\"lost-write\",\"subjects\":{},"
                 + "\"what\":\"offset 3 is lost\",\"nanos\":2500000000,\"operations\":[\"send 1:3\"]}],"
                 + "\"timelines\":[]}", lines.get(1));
         assertEquals("", err.toString());

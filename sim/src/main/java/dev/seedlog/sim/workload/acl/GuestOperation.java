@@ -3,24 +3,31 @@ package dev.seedlog.sim.workload.acl;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.wire.Api;
 import java.util.List;
 
 /** An operation that the guest tries with and without permission. */
 public enum GuestOperation {
     /** Appends a record. */
-    PRODUCE(WorkloadAcls.guest(AclOperation.WRITE, ResourceType.TOPIC)),
+    PRODUCE(Api.PRODUCE, WorkloadAcls.guest(AclOperation.WRITE, ResourceType.TOPIC)),
     /** Reads records. */
-    FETCH(WorkloadAcls.guest(AclOperation.READ, ResourceType.TOPIC)),
+    FETCH(Api.FETCH, WorkloadAcls.guest(AclOperation.READ, ResourceType.TOPIC)),
     /** Commits an offset of a group. */
-    COMMIT(WorkloadAcls.guest(AclOperation.READ, ResourceType.TOPIC),
+    COMMIT(Api.OFFSET_COMMIT, WorkloadAcls.guest(AclOperation.READ, ResourceType.TOPIC),
             WorkloadAcls.guest(AclOperation.READ, ResourceType.GROUP)),
     /** Changes a configuration of the topic. */
-    CONFIGURE(WorkloadAcls.guest(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC));
+    CONFIGURE(Api.INCREMENTAL_ALTER_CONFIGS, WorkloadAcls.guest(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC));
 
+    private final Api api;
     private final List<AclBinding> needed;
 
-    GuestOperation(AclBinding... needed) {
+    GuestOperation(Api api, AclBinding... needed) {
+        this.api = api;
         this.needed = List.of(needed);
+    }
+
+    public Api api() {
+        return api;
     }
 
     /** The ACLs that allow the operation together. */

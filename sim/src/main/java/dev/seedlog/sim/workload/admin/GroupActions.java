@@ -6,6 +6,7 @@ import dev.seedlog.client.ClusterView;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.SimpleCall;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Invocation;
@@ -13,6 +14,7 @@ import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RegisterOp;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
@@ -56,8 +58,9 @@ final class GroupActions {
         for (GroupCalls.Member member : group.members()) {
             for (TopicPartition partition : member.assignment()) {
                 if (group.state().equals("Stable") && !taken.add(partition)) {
-                    workload.recorder().broken("group-overlap", "group " + group.groupId() + " is stable, and "
-                            + partition + " is " + member.memberId() + "'s and another one's");
+                    workload.recorder().broken("group-overlap", Scope.of(Subject.group(group.groupId())),
+                            "group " + group.groupId() + " is stable, and "
+                                    + partition + " is " + member.memberId() + "'s and another one's");
                 }
             }
         }

@@ -11,9 +11,11 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RegisterOp;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.TreeSet;
@@ -107,8 +109,9 @@ public final class SetupProgram implements NodeProgram {
                 }
                 if (error != ErrorCode.INVALID_REPLICATION_FACTOR && error != ErrorCode.REQUEST_TIMED_OUT) {
                     // Right after a start, no broker may be available.
-                    recorder().broken("create-topics", "creating " + topic.name() + " gets " + error + " ("
-                            + message + ")");
+                    recorder().broken("create-topics", Scope.of(Subject.METADATA_LOG),
+                            "creating " + topic.name() + " gets " + error + " ("
+                                    + message + ")");
                 }
                 retry.startIn(RETRY_NANOS);
             }

@@ -2,6 +2,7 @@ package dev.seedlog.sim.workload.client;
 
 import dev.seedlog.client.AdminListener;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
 import java.util.Set;
@@ -47,7 +48,7 @@ public final class Expected<T> implements AdminListener<T> {
     @Override
     public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
         if (!allowed.contains(error)) {
-            recorder.broken("admin-rejected", what + " gets " + error + " (" + message + ")");
+            recorder.broken("admin-rejected", Scope.CLUSTER, what + " gets " + error + " (" + message + ")");
         }
         failed.failed(error, certain);
     }

@@ -17,12 +17,14 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Polled;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.PollBuffer;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Map;
@@ -203,7 +205,7 @@ public final class MemberProgram implements KillableProgram {
         @Override
         public void onStopped(ErrorCode why) {
             if (why != ErrorCode.NONE) {
-                recorder().broken("group-rejected",
+                recorder().broken("group-rejected", Scope.of(Subject.group(plan.group().groupId())),
                         "a member of " + plan.group().groupId() + " is rejected with " + why);
             }
             // Closed after this turn, because the connections are in use.

@@ -6,6 +6,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ProducerSession;
 import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.HistoryRecorder;
@@ -256,8 +257,9 @@ public final class Recorder {
     public void session(int producer, ProducerSession session) {
         Integer other = producerIds.putIfAbsent(session.producerId(), producer);
         if (other != null && other != producer) {
-            broken("producer-id-reused", "producer id " + session.producerId() + " was given to producers " + other
-                    + " and " + producer);
+            broken("producer-id-reused", Scope.of(Subject.METADATA_LOG),
+                    "producer id " + session.producerId() + " was given to producers " + other
+                            + " and " + producer);
         }
     }
 
@@ -270,11 +272,12 @@ public final class Recorder {
         Set<ErrorCode> fenced = EnumSet.of(ErrorCode.PRODUCER_FENCED, ErrorCode.INVALID_PRODUCER_EPOCH,
                 ErrorCode.INVALID_TXN_STATE);
         if (!fenced.contains(why)) {
-            broken("transaction-rejected",
+            broken("transaction-rejected", Scope.of(Subject.transaction(transactionalId)),
                     "the producer with transactional id " + transactionalId + " was rejected with " + why);
         } else if (!mayBeFenced) {
-            broken("fenced-wrongly", "the producer with transactional id " + transactionalId + " was fenced with " + why
-                    + ", but no other one had this id, and no transaction had timed out");
+            broken("fenced-wrongly", Scope.of(Subject.transaction(transactionalId)),
+                    "the producer with transactional id " + transactionalId + " was fenced with " + why
+                            + ", but no other one had this id, and no transaction had timed out");
         } else {
             counts.fenced();
         }
@@ -288,12 +291,12 @@ public final class Recorder {
     /** Records that a client has read corrupt data. This is a violation unless the partition may be damaged. */
     public void corrupt(TopicPartition partition, long position, String what) {
         if (damagedUntilNanos.getOrDefault(partition, Long.MIN_VALUE) < nowNanos.getAsLong()) {
-            broken("corrupt", partition + " at " + position + ": " + what);
+            broken("corrupt", Scope.of(partition).at(position), partition + " at " + position + ": " + what);
         }
     }
 
     /** Records a violation that operations do not show. */
-    public void broken(String kind, String what) {
-        history.nemesis(F.VIOLATION, new Seen(kind, what));
+    public void broken(String kind, Scope scope, String what) {
+        history.nemesis(F.VIOLATION, new Seen(kind, what, scope.names(), scope.offset()));
     }
 }

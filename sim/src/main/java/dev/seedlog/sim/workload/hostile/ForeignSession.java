@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
@@ -27,8 +29,9 @@ final class ForeignSession implements HostileAction {
     /** After a restart of the broker, the id could be that of a new session. With 31 random bits, it never is. */
     private static void check(HostileClient client, FetchResponse response) {
         if (response.errorCode() == ErrorCode.NONE.code()) {
-            client.broken("acl-ignored", "the hostile user continued a fetch session of a super user, with "
-                    + response.responses().size() + " topics");
+            client.broken("acl-ignored", Scope.of(Subject.ACLS),
+                    "the hostile user continued a fetch session of a super user, with "
+                            + response.responses().size() + " topics");
         }
     }
 }

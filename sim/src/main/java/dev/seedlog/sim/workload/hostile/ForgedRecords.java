@@ -6,6 +6,7 @@ import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreatePartitionsRequest;
@@ -47,7 +48,8 @@ final class ForgedRecords implements HostileAction {
 
     private static void expectRejection(HostileClient client, String what, short error) {
         if (error == ErrorCode.NONE.code()) {
-            client.broken("over-budget", "a client " + what + ", which bypasses the budget of its coordinators");
+            client.broken("over-budget", Scope.CLUSTER,
+                    "a client " + what + ", which bypasses the budget of its coordinators");
         }
     }
 }

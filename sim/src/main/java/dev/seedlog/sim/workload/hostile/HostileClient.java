@@ -8,6 +8,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.SaslNetwork;
@@ -91,7 +92,7 @@ final class HostileClient {
     }
 
     /** Fails the run with a violation that specs/FAULTS.md lists. */
-    void broken(String kind, String what) {
-        workload.recorder().broken(kind, what);
+    void broken(String kind, Scope scope, String what) {
+        workload.recorder().broken(kind, scope, what);
     }
 }

@@ -10,7 +10,9 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
@@ -144,8 +146,9 @@ final class HostileConnection {
             int matched = buffer.getByte(i) == secret.charAt(matchedSecretBytes) ? matchedSecretBytes : 0;
             matchedSecretBytes = buffer.getByte(i) == secret.charAt(matched) ? matched + 1 : 0;
             if (matchedSecretBytes == secret.length()) {
-                recorder.broken("denied-read", connection.remote() + " sent a record to the hostile user, who may not"
-                        + " read its topic");
+                recorder.broken("denied-read", Scope.of(Subject.ACLS),
+                        connection.remote() + " sent a record to the hostile user, who may not"
+                                + " read its topic");
             }
         }
     }

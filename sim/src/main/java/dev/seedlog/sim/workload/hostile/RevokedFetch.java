@@ -2,10 +2,12 @@ package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.AclCalls;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.sim.workload.acl.WorkloadAcls;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
@@ -83,8 +85,9 @@ final class RevokedFetch implements HostileAction {
         private void check(FetchResponse response) {
             reader.close();
             if (response.responses().stream().flatMap(topic -> topic.partitions().stream()).anyMatch(this::hasValue)) {
-                ifRevoked(() -> client.broken("denied-read", "a waiting fetch returned a record of " + partition
-                        + " that was appended after its user had lost READ"));
+                ifRevoked(() -> client.broken("denied-read", Scope.of(Subject.ACLS),
+                        "a waiting fetch returned a record of " + partition
+                                + " that was appended after its user had lost READ"));
             } else {
                 admin.closeAfter(MAX_WAIT_MS);
             }

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateDelegationTokenRequest;
@@ -61,7 +62,8 @@ public final class StateFlood implements HostileAction {
                             .flatMap(token -> token.renewers().stream())
                             .mapToLong(renewer -> (long) Character.BYTES * renewer.principalName().length()).sum();
                     if (sizeBytes > OWNER_TOKEN_BYTES) {
-                        client.broken("over-budget", "the tokens of the hostile user have " + sizeBytes + " bytes");
+                        client.broken("over-budget", Scope.CLUSTER,
+                                "the tokens of the hostile user have " + sizeBytes + " bytes");
                     }
                     connection.close();
                 });
@@ -71,7 +73,7 @@ public final class StateFlood implements HostileAction {
         HostileConnection connection = client.connect();
         join(connection, HostileUser.NAME + "-large", GROUP_BYTES, error -> {
             if (error == ErrorCode.NONE) {
-                client.broken("over-budget", "a member has joined that is larger than its budget");
+                client.broken("over-budget", Scope.CLUSTER, "a member has joined that is larger than its budget");
             }
             connection.close();
         });
@@ -94,7 +96,8 @@ public final class StateFlood implements HostileAction {
                         .numPartitions(partitions).replicationFactor((short) 1).build()))
                 .build(), response -> {
                     if (((CreateTopicsResponse) response).topics().get(0).errorCode() == 0) {
-                        client.broken("over-budget", "a topic with " + partitions + " partitions was created");
+                        client.broken("over-budget", Scope.CLUSTER,
+                                "a topic with " + partitions + " partitions was created");
                     }
                     connection.close();
                 });

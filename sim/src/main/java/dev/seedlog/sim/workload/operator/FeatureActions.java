@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.FeatureCalls;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
@@ -100,7 +102,7 @@ final class FeatureActions {
         admin.call(FeatureCalls.update(MetadataVersion.FEATURE, level, FeatureCalls.Change.SAFE_DOWNGRADE),
                 new Expected<>(workload.recorder(), "going back to metadata version " + level,
                         EnumSet.of(ErrorCode.INVALID_UPDATE_VERSION), done -> workload.recorder().broken(
-                                "unsafe-downgrade",
+                                "unsafe-downgrade", Scope.of(Subject.METADATA_LOG),
                                 "metadata version " + level + " has not all records that there may be, and"
                                         + " was taken"),
                         (error, certain) -> {}));

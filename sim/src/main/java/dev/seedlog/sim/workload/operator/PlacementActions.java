@@ -10,6 +10,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.ClusterWork;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.wire.ErrorCode;
@@ -99,7 +100,8 @@ final class PlacementActions {
                 || !replicas.containsAll(moving.removing())
                 || moving.adding().containsAll(replicas) || moving.removing().containsAll(replicas)
                 || moving.adding().isEmpty() && moving.removing().isEmpty()) {
-            workload.recorder().broken("wrong-reassignment", partition + " has a wrong reassignment: " + moving);
+            workload.recorder().broken("wrong-reassignment", Scope.of(partition),
+                    partition + " has a wrong reassignment: " + moving);
         }
     }
 

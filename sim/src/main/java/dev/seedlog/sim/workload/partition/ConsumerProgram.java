@@ -19,6 +19,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.BoundsOp;
 import dev.seedlog.sim.workload.history.PollBuffer;
 import dev.seedlog.sim.workload.history.PollRecorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.wire.Api;
 import java.util.List;
@@ -61,7 +62,8 @@ public final class ConsumerProgram implements KillableProgram {
                 String difference = shard.consumed.difference(partition, auditor.content(partition),
                         workload.topic(partition.topic()).compacted());
                 if (difference != null) {
-                    workload.recorder().broken("stale-position", plan.client().clientId() + " " + difference);
+                    workload.recorder().broken("stale-position", Scope.of(partition),
+                            plan.client().clientId() + " " + difference);
                 }
             });
         }
@@ -216,8 +218,9 @@ public final class ConsumerProgram implements KillableProgram {
             requirePolls().polled(shown, position, nextPosition, false);
             // The position of a new leader may be above the high watermark; records may not.
             if (nextPosition > highWatermark && shown.size() > 0) {
-                recorder().broken("above-high-watermark", partition + " shows records up to " + nextPosition
-                        + ", and its high watermark is " + highWatermark);
+                recorder().broken("above-high-watermark", Scope.of(partition),
+                        partition + " shows records up to " + nextPosition
+                                + ", and its high watermark is " + highWatermark);
             }
         }
 

@@ -8,6 +8,7 @@ import dev.seedlog.client.RecordCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -122,8 +123,9 @@ final class OffsetLookups {
     private void check(TopicPartition partition, String what, long found, long expected, boolean possible) {
         boolean kept = workload.topic(partition.topic()).kind() == TopicPlan.Kind.KEPT;
         if (found != expected && (kept || !possible)) {
-            workload.recorder().broken("wrong-offset", partition + ": " + what + " was returned as offset " + found
-                    + ", but is at " + expected);
+            workload.recorder().broken("wrong-offset", Scope.of(partition),
+                    partition + ": " + what + " was returned as offset " + found
+                            + ", but is at " + expected);
         }
     }
 

@@ -17,6 +17,7 @@ import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.RegisterOp;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
@@ -89,7 +90,8 @@ final class SendRecorder implements ProducerListener {
         boolean expected = why == ErrorCode.REQUEST_TIMED_OUT || why == ErrorCode.MESSAGE_TOO_LARGE
                 || why == ErrorCode.RECORD_LIST_TOO_LARGE || why == ErrorCode.UNKNOWN_TOPIC_ID;
         if (!expected) {
-            recorder.broken("rejected", "a batch for " + batch.partition() + " is rejected with " + why);
+            recorder.broken("rejected", Scope.of(batch.partition()),
+                    "a batch for " + batch.partition() + " is rejected with " + why);
         }
         requireNonNull(open.remove(batch)).rejected(why);
     }

@@ -7,7 +7,9 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
@@ -195,8 +197,9 @@ final class GreedyClient implements ChannelListener {
     private void checkThrottleTime(int timeMs) {
         double longestMs = 1 + TOLERANCE * usedBytes * 1_000 / lowestBytesPerSecond;
         if (timeMs > longestMs) {
-            recorder.broken("throttled-too-long", clientId + " was throttled for " + timeMs + " ms after " + usedBytes
-                    + " bytes, with a quota of at least " + lowestBytesPerSecond + " bytes per second");
+            recorder.broken("throttled-too-long", Scope.of(Subject.QUOTAS),
+                    clientId + " was throttled for " + timeMs + " ms after " + usedBytes
+                            + " bytes, with a quota of at least " + lowestBytesPerSecond + " bytes per second");
         }
     }
 
@@ -205,9 +208,10 @@ final class GreedyClient implements ChannelListener {
         long elapsedNanos = env.clock().nanoTime() - throttledNanos;
         long toleratedBytes = reconnects ? TOLERATED_REQUESTS * requestBytes(bytesPerSecond) : 0;
         if (usedSinceBytes - toleratedBytes > TOLERANCE * bytesPerSecond * elapsedNanos / Nanos.ofSeconds(1)) {
-            recorder.broken("quota-exceeded", clientId + " was throttled, and has used " + usedSinceBytes
-                    + " bytes in the next " + Nanos.toMillis(elapsedNanos) + " ms, with a quota of at most "
-                    + bytesPerSecond + " bytes per second");
+            recorder.broken("quota-exceeded", Scope.of(Subject.QUOTAS),
+                    clientId + " was throttled, and has used " + usedSinceBytes
+                            + " bytes in the next " + Nanos.toMillis(elapsedNanos) + " ms, with a quota of at most "
+                            + bytesPerSecond + " bytes per second");
         }
     }
 

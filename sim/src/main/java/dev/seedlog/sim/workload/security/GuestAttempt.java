@@ -6,11 +6,13 @@ import static java.util.Objects.requireNonNullElse;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.sim.workload.acl.GuestOperation;
 import dev.seedlog.sim.workload.acl.WorkloadAcls;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
 import java.util.List;
@@ -89,7 +91,7 @@ final class GuestAttempt {
     /** Reports a decision against the ACLs. */
     void judge(Recorder recorder) {
         if (found > highest()) {
-            recorder.broken("acl-ignored", "a denied " + operation + " had an effect: it has left " + found
+            recorder.broken("acl-ignored", scope(), "a denied " + operation + " had an effect: it has left " + found
                     + ", but those that were not denied only " + highest());
         }
         if (result == null || after == null || !after.equals(before)) {
@@ -98,14 +100,19 @@ final class GuestAttempt {
         boolean allowed = operation.needed().stream().allMatch(requireNonNull(before)::contains);
         recorder.counts().guestTried(operation, allowed);
         if (allowed && isDenied()) {
-            recorder.broken("denied-wrongly", operation + " was denied although the broker had the ACLs that allow it");
+            recorder.broken("denied-wrongly", scope(),
+                    operation + " was denied although the broker had the ACLs that allow it");
         } else if (!allowed && !isDenied()) {
-            recorder.broken("acl-ignored", operation + " without permission got " + result);
+            recorder.broken("acl-ignored", scope(), operation + " without permission got " + result);
         }
     }
 
     /** A broker that does not let the guest read ACLs yet has none of its later permissions either. */
     private static List<AclBinding> aclsIn(AdminCall.Response<List<AclBinding>> response) {
         return requireNonNullElse(response.value(), List.of());
+    }
+
+    private Scope scope() {
+        return Scope.of(Subject.ACLS, Subject.api(operation.api()));
     }
 }

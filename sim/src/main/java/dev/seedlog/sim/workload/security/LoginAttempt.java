@@ -7,8 +7,10 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.sasl.SaslClient;
@@ -106,8 +108,9 @@ final class LoginAttempt {
         recorder.counts().loggedIn(accepted);
         boolean isRight = password != PasswordCalls.NONE && password == requireNonNull(before);
         if (accepted != isRight) {
-            recorder.broken(accepted ? "wrong-password" : "login-rejected", "a broker with password " + before
-                    + (accepted ? " accepted " : " rejected ") + password + "; 0 is one that was never set");
+            recorder.broken(accepted ? "wrong-password" : "login-rejected", Scope.of(Subject.CREDENTIALS),
+                    "a broker with password " + before
+                            + (accepted ? " accepted " : " rejected ") + password + "; 0 is one that was never set");
         }
     }
 }

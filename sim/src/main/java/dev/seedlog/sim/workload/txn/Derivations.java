@@ -1,8 +1,10 @@
 package dev.seedlog.sim.workload.txn;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
@@ -32,9 +34,10 @@ public final class Derivations {
                     .merge(sources.getOrDefault(value, RecordBytes.CORRUPT), count, Integer::sum));
             outputs.forEach((source, count) -> {
                 if (count != 1) {
-                    workload.recorder().broken(count == 0 ? "unprocessed" : "processed-twice", "record "
-                            + Values.text(source) + " of " + pipeline.input() + " was transformed " + count
-                            + " times by group " + pipeline.settings().group().groupId());
+                    workload.recorder().broken(count == 0 ? "unprocessed" : "processed-twice",
+                            Scope.of(Subject.group(pipeline.settings().group().groupId())), "record "
+                                    + Values.text(source) + " of " + pipeline.input() + " was transformed " + count
+                                    + " times by group " + pipeline.settings().group().groupId());
                 }
             });
         }

@@ -19,6 +19,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Lane;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CompressionLevels;
@@ -29,6 +30,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.PollBuffer;
 import dev.seedlog.sim.workload.history.PollRecorder;
 import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.wire.ErrorCode;
@@ -216,8 +218,9 @@ public final class PipelineProgram implements KillableProgram {
         @Override
         public void onStopped(ErrorCode why) {
             if (!begin.armed()) {
-                recorder().broken("group-rejected", "a member of " + plan.settings().group().groupId()
-                        + " is rejected with " + why);
+                recorder().broken("group-rejected", Scope.of(Subject.group(plan.settings().group().groupId())),
+                        "a member of " + plan.settings().group().groupId()
+                                + " is rejected with " + why);
             }
         }
 

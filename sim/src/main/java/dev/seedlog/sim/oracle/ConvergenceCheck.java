@@ -1,23 +1,26 @@
-package dev.seedlog.sim.run;
+package dev.seedlog.sim.oracle;
 
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
-import dev.seedlog.sim.oracle.QuietReplicas;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimWorld;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks after the end of all faults that the cluster recovers in bounded time, that every partition can be read
- * completely, and that all replicas are equal. These reads are the last ones of the history.
+ * Checks after the end of all faults that the clients finish in bounded time, and that every partition can be read
+ * completely. These reads are the last ones of the history.
  */
-public final class ConvergenceCheck {
+final class ConvergenceCheck {
 
     private static final long SECOND = 1_000_000_000;
     /**
@@ -42,8 +45,9 @@ public final class ConvergenceCheck {
     private final AuditorProgram early;
     /** The time since which nothing but open transactions can have held up the first reader. */
     private long waitsSinceNanos;
+    private Map<TopicPartition, Long> ends = Map.of();
 
-    public ConvergenceCheck(SimWorld world, ServerCluster cluster, Recorder recorder, Clients clients) {
+    ConvergenceCheck(SimWorld world, ServerCluster cluster, Recorder recorder, Clients clients) {
         this.world = world;
         this.cluster = cluster;
         this.metadata = cluster.metadata();
@@ -63,7 +67,7 @@ public final class ConvergenceCheck {
      * @param settleNanos how long requests without a waiting client may be in flight
      * @return what has not recovered
      */
-    public @Nullable String problem(long settleNanos) {
+    @Nullable String problem(long settleNanos) {
         recorder.healed();
         waitsSinceNanos = world.nowNanos();
         // The first reader after the restart must not see a lower end offset than clients saw before.
@@ -71,6 +75,16 @@ public final class ConvergenceCheck {
         String problem = unrecovered(settleNanos);
         return problem != null && isTransactionOpen()
                 ? "open transactions hide the end of " + early.missing() + ": " + problem : problem;
+    }
+
+    /** The end offsets of the clients' partitions, if there was no problem. */
+    Map<TopicPartition, Long> ends() {
+        return ends;
+    }
+
+    /** The first partition that could not be read to its end; otherwise the whole cluster. */
+    Scope unread() {
+        return early.missing().stream().findFirst().map(Scope::of).orElse(Scope.CLUSTER);
     }
 
     /**
@@ -113,7 +127,7 @@ public final class ConvergenceCheck {
             return "readers did not reach the end: " + clients.missing(auditor.ends());
         }
         clients.compare(auditor);
-        new QuietReplicas(cluster, auditor.ends(), recorder).check();
+        ends = auditor.ends();
         return null;
     }
 
@@ -122,8 +136,9 @@ public final class ConvergenceCheck {
         world.runFor(nanos);
         int elections = metadata.elections() - before;
         if (elections > MAX_QUIET_ELECTIONS) {
-            recorder.broken("repeated-elections", "the metadata quorum elected " + elections + " leaders within "
-                    + nanos / SECOND + " s without faults");
+            recorder.broken("repeated-elections", Scope.of(Subject.METADATA_LOG),
+                    "the metadata quorum elected " + elections + " leaders within "
+                            + nanos / SECOND + " s without faults");
         }
     }
 

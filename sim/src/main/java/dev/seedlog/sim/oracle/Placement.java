@@ -1,4 +1,4 @@
-package dev.seedlog.sim.run;
+package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.sim.cluster.CommittedMetadata;

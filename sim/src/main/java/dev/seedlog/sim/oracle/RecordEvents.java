@@ -1,4 +1,4 @@
-package dev.seedlog.sim.run;
+package dev.seedlog.sim.oracle;
 
 import static java.util.Objects.requireNonNull;
 
@@ -6,15 +6,19 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupRecordCodec;
 import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordReader;
-import dev.seedlog.sim.oracle.ReplicaWatch;
-import dev.seedlog.sim.report.Timeline;
+import dev.seedlog.sim.report.Note;
+import dev.seedlog.sim.report.RecordEvent;
+import dev.seedlog.simworld.WorldObserver;
 import dev.seedlog.txn.Transaction;
 import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionRecordCodec;
+import dev.seedlog.wire.UnsupportedVersionException;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
@@ -26,29 +30,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to a timeline what nodes do not log, from their committed records: the assignments and offsets of groups, the
- * states and markers of transactions, and deleted records.
+ * Makes events of committed records: the assignments and offsets of groups, the states and markers of transactions.
  */
 final class RecordEvents implements ReplicaWatch.Observer {
 
-    private final Timeline timeline;
+    private final WorldObserver events;
     private final GroupRecordCodec groups = new GroupRecordCodec();
     private final TransactionRecordCodec transactions = new TransactionRecordCodec();
     /** The transactional ids by producer id. */
     private final Map<Long, String> transactionalIds = new HashMap<>();
     /** The last record with an event, by topic id and partition. */
     private final Map<Map.Entry<Uuid, TopicPartition>, Position> positions = new HashMap<>();
-    private final Map<List<Object>, Long> logStartOffsets = new HashMap<>();
 
     private record Position(int leaderEpoch, long offset) {
     }
 
-    RecordEvents(Timeline timeline) {
-        this.timeline = timeline;
+    RecordEvents(WorldObserver events) {
+        this.events = events;
     }
 
     @Override
@@ -60,16 +61,20 @@ final class RecordEvents implements ReplicaWatch.Observer {
                 || !isNew(Map.entry(topicId, partition), new Position(record.leaderEpoch(), record.offset()))) {
             return;
         }
-        String text;
-        if (record.batch().isControl()) {
-            text = marker(partition, record);
-        } else {
-            BufferSlice key = requireNonNull(record.key());
-            BufferSlice value = record.hasValue() ? record.value() : null;
-            text = isOfGroup ? group(groups.read(key, value), record) : transaction(transactions.read(key, value));
+        Event event = record.batch().isControl() ? marker(partition, record) : decode(isOfGroup, record);
+        if (event != null) {
+            events.onEvent(node, event);
         }
-        if (text != null) {
-            timeline.add(node, text);
+    }
+
+    private @Nullable Event decode(boolean isOfGroup, RecordReader record) {
+        BufferSlice key = requireNonNull(record.key());
+        BufferSlice value = record.hasValue() ? record.value() : null;
+        try {
+            return isOfGroup ? group(groups.read(key, value), record) : transaction(transactions.read(key, value));
+        } catch (WireFormatException | UnsupportedVersionException e) {
+            // A test may write anything to an internal topic.
+            return null;
         }
     }
 
@@ -83,51 +88,50 @@ final class RecordEvents implements ReplicaWatch.Observer {
         return true;
     }
 
-    private String marker(TopicPartition partition, RecordReader record) {
+    private Event marker(TopicPartition partition, RecordReader record) {
         String id = transactionalIds.get(record.batch().producerId());
-        return (id == null ? "Partition " + partition : "Transaction of " + id) + ": "
-                + (ControlRecordType.of(record) == ControlRecordType.COMMIT ? "commit" : "abort")
-                + " marker of producer "
-                + record.batch().producerId() + ", epoch " + record.batch().producerEpoch() + " in " + partition
-                + " at offset " + record.offset();
+        return new RecordEvent.Marker(id == null ? Subject.of(partition) : Subject.transaction(id),
+                ControlRecordType.of(record) == ControlRecordType.COMMIT, producer(record), partition, record.offset());
     }
 
-    private @Nullable String transaction(@Nullable TransactionRecord record) {
+    private static Subject producer(RecordReader record) {
+        return Subject.producer(record.batch().producerId(), record.batch().producerEpoch());
+    }
+
+    private @Nullable Event transaction(@Nullable TransactionRecord record) {
         if (record == null) {
             return null;
         }
-        String subject = "Transaction of " + record.transactionalId() + ": ";
+        Subject subject = Subject.transaction(record.transactionalId());
         if (record.value() == null) {
-            return subject + "expired";
+            return new Note(subject, "expired");
         }
         Transaction transaction = new Transaction(record.transactionalId(), record.value());
         transactionalIds.put(transaction.producer().id(), record.transactionalId());
-        return subject + transaction.state() + ", producer " + transaction.producer().id() + ", epoch "
-                + transaction.producer().epoch()
-                + (transaction.partitions().isEmpty() ? "" : ", " + transaction.partitions());
+        return new RecordEvent.Transition(subject, transaction.state(),
+                Subject.producer(transaction.producer().id(), transaction.producer().epoch()),
+                List.copyOf(transaction.partitions()));
     }
 
-    private static @Nullable String group(@Nullable GroupRecord record, RecordReader stored) {
+    private static @Nullable Event group(@Nullable GroupRecord record, RecordReader stored) {
         if (record != null && record.key() instanceof OffsetCommitKey key && !key.topic().isEmpty()) {
-            String partition = key.topic() + "-" + key.partition();
-            String transaction = stored.batch().isTransactional() ? " in a transaction of producer "
-                    + stored.batch().producerId() + ", epoch " + stored.batch().producerEpoch() : "";
-            return "Group " + key.group() + ": " + (record.value() instanceof OffsetCommitValue value
-                    ? "committed offset " + value.offset() + " of " + partition + transaction
-                    : "deleted the offset of " + partition);
+            TopicPartition partition = new TopicPartition(key.topic(), key.partition());
+            return record.value() instanceof OffsetCommitValue value
+                    ? new RecordEvent.OffsetCommitted(Subject.group(key.group()), partition, value.offset(),
+                            stored.batch().isTransactional() ? producer(stored) : null)
+                    : new Note(Subject.group(key.group()), "deleted the offset of " + partition);
         }
         if (record != null && record.key() instanceof GroupMetadataKey key) {
-            return "Group " + key.group() + ": "
-                    + (record.value() instanceof GroupMetadataValue value ? generation(value) : "deleted");
+            return record.value() instanceof GroupMetadataValue value ? assigned(key.group(), value)
+                    : new Note(Subject.group(key.group()), "deleted");
         }
         return null;
     }
 
-    private static String generation(GroupMetadataValue group) {
-        return "generation " + group.generation() + (group.members().isEmpty() ? " is empty"
-                : " assigns " + group.members().stream()
-                        .map(member -> member.memberId() + " " + partitions(member.assignment()))
-                        .collect(Collectors.joining(", ")));
+    private static Event assigned(String id, GroupMetadataValue group) {
+        return new RecordEvent.Assigned(Subject.group(id), group.generation(),
+                group.members().stream().map(member -> new RecordEvent.Assigned.Share(member.memberId(),
+                        member.clientId(), partitions(member.assignment()))).toList());
     }
 
     /** Later versions of an assignment only append fields. */
@@ -147,11 +151,4 @@ final class RecordEvents implements ReplicaWatch.Observer {
         }
     }
 
-    @Override
-    public void deleted(String node, Uuid topicId, TopicPartition partition, long logStartOffset) {
-        Long before = logStartOffsets.put(List.of(node, topicId, partition), logStartOffset);
-        long fromOffset = before == null || before >= logStartOffset ? 0 : before;
-        timeline.add(node,
-                "Partition " + partition + ": deleted offsets " + fromOffset + " to " + (logStartOffset - 1));
-    }
 }

@@ -1,4 +1,4 @@
-package dev.seedlog.sim.run;
+package dev.seedlog.sim.oracle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +13,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.testkit.SimulatedCluster;
@@ -50,13 +51,16 @@ class ConvergenceCheckTest {
         }
 
         private void pauseWhenReading(AuditorProgram auditor) {
-            if (auditor.missing().isEmpty()) {
-                cluster.world().in(SECOND / 10_000, () -> pauseWhenReading(auditor));
-            } else {
-                pausedAtNanos = cluster.world().nowNanos();
-                cluster.world().nodes().stream().filter(node -> node.name().equals("early auditor"))
-                        .forEach(SimNode::pause);
-            }
+            cluster.world().observeIo(new IoObserver() {
+                @Override
+                public void afterEvent() {
+                    if (pausedAtNanos == 0 && !auditor.missing().isEmpty()) {
+                        pausedAtNanos = cluster.world().nowNanos();
+                        cluster.world().nodes().stream().filter(node -> node.name().equals("early auditor"))
+                                .forEach(SimNode::pause);
+                    }
+                }
+            });
         }
 
         @Override
@@ -81,9 +85,9 @@ class ConvergenceCheckTest {
         cluster.node(1).start();
         cluster.world().in(createdAfterSeconds * SECOND,
                 () -> cluster.world().node("setup").start(1, new SetupProgram(workload, CALM)));
-        cluster.oracle().judgeClients(new Waiting());
+        cluster.oracle().judgeClients(new Waiting(), 2 * SECOND);
         cluster.oracle().awaitClients();
-        List<Violation> found = cluster.oracle().judge(List.of());
+        List<Violation> found = cluster.oracle().violations();
         assertEquals(List.of("no-progress"), found.stream().map(Violation::kind).toList());
         assertTrue(found.get(0).what().contains("open transactions hide the end of [orders-0]"), found.get(0).what());
         return Math.round((double) (cluster.world().nowNanos() - pausedAtNanos) / SECOND);

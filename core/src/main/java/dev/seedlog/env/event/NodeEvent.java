@@ -1,0 +1,82 @@
+package dev.seedlog.env.event;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.base.TopicPartition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** An event that concerns a whole node. */
+public sealed interface NodeEvent extends LoggedEvent {
+
+    @Override
+    default Subject subject() {
+        return Subject.THIS_NODE;
+    }
+
+    /** A log directory has failed. */
+    record DirectoryOffline(String path, @Nullable String reason) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Log directory {}: offline: {}", path, reason);
+        }
+    }
+
+    /** A log directory cannot be opened. */
+    record DirectoryUnreadable(String path, @Nullable String reason) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Log directory {} cannot be read: {}", path, reason);
+        }
+    }
+
+    /** Logs have vanished from a log directory. */
+    record FoundLogsMissing(String path, List<TopicPartition> partitions) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("{} has no log of {}, though its checkpoints know records of it: this broker registers as one"
+                    + " that lost data", path, partitions);
+        }
+    }
+
+    /** A running broker has a new broker epoch. */
+    record RegisteredAgain(int brokerId, long fromEpoch, long toEpoch) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Broker {}: broker epoch {} -> {}, because the delayed registration of an earlier process had"
+                    + " replaced its own", brokerId, fromEpoch, toEpoch);
+        }
+    }
+
+    /** The controller has fenced a broker whose process has ended. */
+    record FencedEarly(int goneBrokerId) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Broker {}: fenced before its session expired, because its process is gone", goneBrokerId);
+        }
+    }
+
+    /** A connection is closed because a response is overdue. */
+    record RequestTimedOut(HostPort peer, Enum<?> api) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Closing the connection to {}: {} timed out", peer, api);
+        }
+    }
+
+    /** A running broker has learned that it is fenced. */
+    record NoticedFencing() implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("The controller has fenced this broker, because it received no heartbeat in time");
+        }
+    }
+
+    /** A running broker has learned that it is no longer fenced. */
+    record NoticedUnfencing() implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("The controller has unfenced this broker");
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.seedlog.env.event;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** An event of a node's replica of the metadata log. */
+public sealed interface QuorumEvent extends LoggedEvent {
+
+    @Override
+    default Subject subject() {
+        return Subject.METADATA_LOG;
+    }
+
+    /** This node has become the leader. */
+    record Elected(int leaderId, int epoch) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Controller: node {} was elected in epoch {}", leaderId, epoch);
+        }
+    }
+
+    /** This node has another role than that of the leader. The id of an unknown leader is -1. */
+    record ChangedRole(Enum<?> role, int epoch, int leaderId) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.debug("Metadata: {} in epoch {}, leader {}", role, epoch, leaderId);
+        }
+    }
+
+    /** A snapshot has replaced the metadata. */
+    record LoadedSnapshot(long endOffset, int epoch) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Metadata: loaded a snapshot up to offset {}, epoch {}", endOffset, epoch);
+        }
+    }
+
+    /** A snapshot is being written. */
+    record BeganSnapshot(long endOffset, int epoch) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Metadata: writing a snapshot up to offset {}, epoch {}", endOffset, epoch);
+        }
+    }
+
+    /** A fetched snapshot is corrupt. */
+    record RejectedSnapshot(@Nullable String reason) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("The leader has sent a damaged snapshot, which is fetched again: {}", reason);
+        }
+    }
+
+    /** A voter starts without a metadata log. */
+    record FoundNoMetadata(String directory) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("The metadata directory {} is empty. This node does not vote until it knows whether the cluster"
+                    + " is new, or has fetched its metadata", directory);
+        }
+    }
+
+    /** The metadata log is corrupt, and is fetched again. */
+    record BeganRepair(@Nullable String reason) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("The metadata log is damaged: {}. This node fetches it again from the leader, and does not vote"
+                    + " until then", reason);
+        }
+    }
+
+    /** The metadata log was fetched again. */
+    record CompletedRepair(long endOffset) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("The metadata log is repaired up to offset {}", endOffset);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.seedlog.env.event;
+
+import dev.seedlog.base.TopicPartition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** A replica has changed its role, or its log directory. */
+public sealed interface ReplicaEvent extends PartitionEvent {
+
+    /** A replica has started to lead. */
+    record BecameLeader(TopicPartition partition, int brokerId, int epoch, LogExtent log)
+            implements ReplicaEvent, WithExtent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: broker {} becomes leader in epoch {}; log from {} to {}, high watermark {}",
+                    partition, brokerId, epoch, log.startOffset(), log.endOffset(), log.highWatermark());
+        }
+    }
+
+    /** A replica has started to fetch from a leader. */
+    record BecameFollower(TopicPartition partition, int brokerId, int leaderId, int epoch, LogExtent log)
+            implements ReplicaEvent, WithExtent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: broker {} follows leader {} in epoch {}; log from {} to {}, high watermark {}",
+                    partition, brokerId, leaderId, epoch, log.startOffset(), log.endOffset(), log.highWatermark());
+        }
+    }
+
+    /** The leader continues in a new epoch. */
+    record StayedLeader(TopicPartition partition, int brokerId, int epoch) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: leader {} enters epoch {}", partition, brokerId, epoch);
+        }
+    }
+
+    /** The leader asks the controller to change the ISR. */
+    record ProposedIsr(TopicPartition partition, int brokerId, List<Integer> from, List<Integer> wanted, LogExtent log)
+            implements ReplicaEvent, WithExtent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: leader {} proposes ISR {} -> {}, log from {} to {}, high watermark {}", partition,
+                    brokerId, from, wanted, log.startOffset(), log.endOffset(), log.highWatermark());
+        }
+    }
+
+    /** A replica has fewer records than it had. */
+    record ReportedIncomplete(TopicPartition partition, int brokerId, String reason) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: broker {} reports its replica as incomplete, because {}. It leads only if no"
+                    + " other replica has more", partition, brokerId, reason);
+        }
+    }
+
+    /** A follower has not appended its leader's records. */
+    record RejectedFetch(TopicPartition partition, int epoch, String reason) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Partition {}: rejected records from its leader in epoch {}: {}", partition, epoch, reason);
+        }
+    }
+
+    /** A follower has failed. */
+    record StoppedFetching(TopicPartition partition, int epoch, @Nullable String reason) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: stopped fetching in epoch {}: {}", partition, epoch, reason);
+        }
+    }
+
+    /** A log is copied to another log directory (KIP-113). */
+    record BeganMove(TopicPartition partition, String source, String target, LogExtent log, long copiedToOffset)
+            implements ReplicaEvent, WithExtent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: moving from {} to {}; log from {} to {}, copied to {}", partition, source, target,
+                    log.startOffset(), log.endOffset(), copiedToOffset);
+        }
+    }
+
+    /** A copy was not flushed in time. */
+    record PausedMove(TopicPartition partition, String target) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: {} is slow to flush; the move to it continues in 10 s", partition, target);
+        }
+    }
+
+    /** A copy has replaced its log. */
+    record Moved(TopicPartition partition, String source, String target, LogExtent log)
+            implements ReplicaEvent, WithExtent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: moved from {} to {}; log from {} to {}", partition, source, target,
+                    log.startOffset(), log.endOffset());
+        }
+    }
+
+    /** A log stays in its log directory. */
+    record CancelledMove(TopicPartition partition, String source, String target) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: the move from {} to {} is cancelled", partition, source, target);
+        }
+    }
+
+    /** A log cannot be copied at present. */
+    record MoveFailed(TopicPartition partition, String target, @Nullable String reason) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Partition {}: cannot move to {}: {}; retrying in 10 s", partition, target, reason);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package dev.seedlog.group.classic;
+
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.RandomSource;
+
+/**
+ * The part of a shard's environment that groups use. Their time comes with each decision.
+ *
+ * @param random generates member ids
+ * @param probes gets the rebalances
+ */
+public record GroupEnv(RandomSource random, Probes probes) {
+}

@@ -1,0 +1,174 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.histories.Extras;
+import dev.seedlog.sim.cluster.DamagedFiles;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.fault.FaultBudget;
+import dev.seedlog.sim.report.Violation;
+import dev.seedlog.sim.workload.Clients;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.simworld.WorldObserver;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges a simulated cluster: its watches follow logs and metadata from the start, and its checks run after the end of
+ * all faults. All of them record their violations in the history of the clients.
+ */
+public final class ClusterOracle {
+
+    /** The violation of a cluster that does not recover. */
+    public static final String NO_PROGRESS = "no-progress";
+
+    private final SimWorld world;
+    private final ServerCluster cluster;
+    private final FaultBudget budget;
+    private final Recorder recorder;
+    private final QuorumWatch quorum;
+    private final ReplicaWatch replicas;
+    private final RecoveryCheck recovery;
+    private final EventRate rate;
+    private @Nullable Clients clients;
+    private long settleNanos;
+    private boolean mayHaveGaps;
+    private Map<TopicPartition, Long> readEnds = Map.of();
+
+    /** Watches a cluster that has not started yet. {@code events} gets the committed records of coordinators. */
+    public ClusterOracle(SimWorld world, ServerCluster cluster, FaultBudget budget, Plan plan, WorldObserver events) {
+        this.world = world;
+        this.cluster = cluster;
+        this.budget = budget;
+        recorder = new Recorder(world::nowNanos, Extras.of("seed", plan.noiseSeed()))
+                .withReplicas(plan.topology().replicas()).withTopicIds(cluster.metadata()::topicId)
+                .withTimeouts(() -> world.probes().count("txn.timed-out"));
+        if (plan.settings().beyondBudget()) {
+            recorder.beyondBudget();
+        }
+        quorum = new QuorumWatch(
+                cluster.metadata(),
+                (broker, partition) -> cluster.broker(broker)
+                        .filter(server -> DamagedFiles.isDamaged(server, partition))
+                        .isPresent());
+        replicas = new ReplicaWatch(world, cluster, recorder);
+        replicas.observe(new RecordEvents(events));
+        recovery = new RecoveryCheck(cluster, replicas);
+        rate = new EventRate(world, plan.workload());
+        world.probes().observeMemory(new MemoryWatch(recorder));
+    }
+
+    /** Judges an event of a node, in the middle of its turn. */
+    public void onEvent(String node, Event event) {
+        mayHaveGaps |= event instanceof RepairEvent.GaveUpRange;
+    }
+
+    /** The history, in which clients record their operations and the watches their violations. */
+    public Recorder recorder() {
+        return recorder;
+    }
+
+    /**
+     * Sets the clients that use the {@link #recorder}. At the end, their topics are also read by a consumer.
+     *
+     * @param inFlightNanos how long requests without a waiting client may be in flight
+     */
+    public void judgeClients(Clients recorded, long inFlightNanos) {
+        clients = recorded;
+        settleNanos = inFlightNanos;
+    }
+
+    /** The check of hot loops. */
+    public EventRate rate() {
+        return rate;
+    }
+
+    /** Allows data loss if a power cut of this node exceeds the fault budget. */
+    public void beforePowerCut(ServerNode server) {
+        if (!budget.allowsPowerCut(server)) {
+            recorder.beyondBudget();
+        }
+        budget.powerCut(server);
+    }
+
+    /** Allows data loss if the loss of this node's disk exceeds the fault budget. */
+    public void beforeDiskLoss(ServerNode server) {
+        if (!budget.allowsLostDisk(server)) {
+            recorder.beyondBudget();
+        }
+        budget.diskLost(server);
+    }
+
+    /** Allows the loss of the metadata from an offset on. The records of the partitions must still survive. */
+    public void beforeQuorumRecovery(long endOffset) {
+        quorum.forget();
+        cluster.metadata().rewindTo(endOffset);
+    }
+
+    /** Allows the logs of a topic to advance their start by requests that are not in the history. */
+    public void allowDeleteRecords(String topic) {
+        replicas.allowDeleteRecords(topic);
+    }
+
+    /** Exempts the partitions of a topic from recovery, and so from the comparison of their replicas at the end. */
+    public void allowUnavailable(String topic) {
+        recovery.allowUnavailable(topic);
+    }
+
+    /**
+     * Runs the world until the recorded clients have all their results, and their topics were read to the end.
+     *
+     * @return false if that does not happen, which is a violation
+     */
+    public boolean awaitClients() {
+        if (clients == null) {
+            return true;
+        }
+        ConvergenceCheck check = new ConvergenceCheck(world, cluster, recorder, clients);
+        String problem = check.problem(settleNanos);
+        readEnds = check.ends();
+        if (problem != null) {
+            RecoveryCheck.Obstacle obstacle = recovery.unrecovered(cluster.nodes());
+            stuck(obstacle == null ? check.unread() : obstacle.scope(),
+                    problem + (obstacle == null ? "" : "; " + obstacle.what()));
+        }
+        return problem == null;
+    }
+
+    private void stuck(Scope scope, String what) {
+        recorder.broken(NO_PROGRESS, scope, "after all faults had ended: " + what);
+    }
+
+    /** Whether these nodes serve, and their partitions have a leader and all replicas in sync. */
+    public boolean hasRecovered(List<ServerNode> members) {
+        return recovery.unrecovered(members) == null;
+    }
+
+    /** Checks the logs of the nodes that must have recovered by now. */
+    public void checkLogs(List<ServerNode> members) {
+        RecoveryCheck.Obstacle obstacle = recovery.unrecovered(members);
+        if (obstacle != null) {
+            stuck(obstacle.scope(), obstacle.what());
+        }
+        recovery.compareReplicas(members, new QuietReplicas(cluster, readEnds, recorder));
+        if (obstacle == null) {
+            replicas.checkMarkers();
+        }
+    }
+
+    /** Ends the history and checks it. Returns all violations since the start. */
+    public List<Violation> violations() {
+        if (!mayHaveGaps && world.probes().count("replica.gap") > 0) {
+            recorder.broken("replica-gap", Scope.CLUSTER,
+                    "a follower appended behind a gap in a log that was never compacted");
+        }
+        recorder.finish();
+        return Violation.findIn(recorder.ops());
+    }
+}
