@@ -73,6 +73,9 @@ public final class PlanCheck {
         if (Collections.frequency(targets.clients(), new Target.Client(client.id())) > 1) {
             return "two clients have the id '" + client.id() + "'";
         }
+        if (plan.topology().members().stream().map(plan.topology()::host).anyMatch(client.id()::equals)) {
+            return "a client cannot have the id '" + client.id() + "', which is the host of a node";
+        }
         if (client instanceof AdminPlan admin && admin.actions().isEmpty()
                 || client instanceof ClusterPlan operator && operator.actions().isEmpty()) {
             return client.id() + " has no action";

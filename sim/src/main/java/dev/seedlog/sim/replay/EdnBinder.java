@@ -28,7 +28,7 @@ final class EdnBinder {
 
     private final boolean extendsMaps;
 
-    /** @param extendsMaps whether a map, such as the configuration of a topic, keeps the other entries of its default */
+    /** @param extendsMaps whether a map, such as a topic's configuration, keeps the other entries of its default */
     EdnBinder(boolean extendsMaps) {
         this.extendsMaps = extendsMaps;
     }

@@ -1,6 +1,9 @@
 package dev.seedlog.sim.replay;
 
+import dev.seedlog.base.Spelling;
+import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.ListenerKey;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.node.Topology;
@@ -92,6 +95,13 @@ final class PlanReader {
     private void checkConfigs(Plan plan) {
         Map<Object, EdnNode> configs = root.get("settings").get("node").entries();
         configs.putAll(root.get("topology").get("replication").entries());
+        configs.forEach((key, node) -> {
+            String name = key.toString();
+            if (ConfigDefinition.BROKER.find(name).isEmpty() && ListenerKey.parse(name).isEmpty()) {
+                throw node.error(
+                        "nodes have no such configuration" + Spelling.hint(name, ConfigDefinition.BROKER.names()));
+            }
+        });
         try {
             new ServerCluster(new SimWorld(0, SimOptions.calm()), new SeedlogNodes(), plan, new Totals()).nodes()
                     .forEach(node -> node.configWith(Map.of()));

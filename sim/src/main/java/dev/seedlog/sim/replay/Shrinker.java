@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Makes a failing plan smaller, as long as its run has a violation with the same {@link Cause} as the first one. It removes time,
- * faults and clients, and then tries {@link SimplerPlans}.
+ * Makes a failing plan smaller, as long as its run has a violation with the same {@link Cause} as the first one.
+ * It removes time, faults and clients, and then tries {@link SimplerPlans}.
  *
  * <p>Each change shifts all later timing, so a candidate can pass by chance. When no candidate fails any more, each is
  * tried again with other noise. Equal inputs give equal results.

@@ -147,6 +147,8 @@ class PlanFileTest {
             ["orders"]  | ["order"]      | line 8, at :workload :clients: producer-0 uses the topic 'order'
             ["orders"]  | []             | producer-0 has no topic
             "orders"}   | "orders" :kind :transactional} | producer-0 cannot use 'orders'
+            .shards     | .shard         | no such configuration; did you mean 'seedlog.shards'?
+            :producer   | :producer :client {:client-id "broker"} | which is the host of a node
             records 1   | records 0      | expected more than 0
             """)
     void aMistakeIsNamedWithItsPlace(String right, String wrong, String expected) {
