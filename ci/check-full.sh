@@ -19,9 +19,13 @@ expect_rows() {
     [[ $got == "$(printf '%s\n' "$@")" ]] || fail "expected the rows $*, but got: $(cat "$work/out")"
 }
 
+export SEEDLOG_CI_OPEN_PLANS=$work
 echo '{:violation "hot-loop"}' >"$work/seed-7.edn"
-SEEDLOG_CI_OPEN_PLANS=$work ci/full green >"$work/out" || fail "a green check fails ci/full"
+ci/full green >"$work/out" || fail "an open plan fails ci/full"
 grep -q '^known failure: hot-loop in .*/seed-7.edn$' "$work/out" || fail "an open plan is not listed"
+rm "$work/seed-7.edn"
+
+ci/full green >"$work/out" || fail "a green check fails ci/full"
 expect_rows 'green passed'
 
 ! ci/full red endless 'gr*' >"$work/out" || fail "a red check does not fail ci/full"
