@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,8 @@ public enum MetadataVersion {
     /** The level of a new cluster. */
     public static final MetadataVersion LATEST = V4_3_IV0;
 
+    private static final List<MetadataVersion> ALL = List.of(values());
+
     private final short level;
     private final String text;
 
@@ -82,7 +85,7 @@ public enum MetadataVersion {
     /** The version of a level. */
     public static @Nullable MetadataVersion ofLevel(int level) {
         int index = level - LOWEST.level;
-        return index >= 0 && index < values().length ? values()[index] : null;
+        return index >= 0 && index < ALL.size() ? ALL.get(index) : null;
     }
 
     /**

@@ -96,14 +96,18 @@ public final class SimClock {
             return Long.MAX_VALUE;
         }
         long local = localNanos - localBase;
+        if (driftPpm == 0) {
+            return worldBase + local;
+        }
         long rate = MILLION + driftPpm;
         // May be a nanosecond too early; the caller checks again then.
         long world = local / rate * MILLION + local % rate * MILLION / rate;
-        return worldBase + world + (driftPpm == 0 ? 0 : 1);
+        return worldBase + world + 1;
     }
 
     private long localAt(long worldTime) {
         long elapsed = worldTime - worldBase;
-        return localBase + elapsed + elapsed / MILLION * driftPpm + elapsed % MILLION * driftPpm / MILLION;
+        long drift = driftPpm == 0 ? 0 : elapsed / MILLION * driftPpm + elapsed % MILLION * driftPpm / MILLION;
+        return localBase + elapsed + drift;
     }
 }

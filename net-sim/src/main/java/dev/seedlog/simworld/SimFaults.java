@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.RandomSource;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,7 +16,7 @@ public final class SimFaults implements Faults {
 
     private final RandomSource random;
     private final int existsPermille;
-    private final Map<String, Path> paths = new TreeMap<>();
+    private final Map<String, Path> paths = new LinkedHashMap<>();
     private boolean active = true;
 
     private static final class Path {

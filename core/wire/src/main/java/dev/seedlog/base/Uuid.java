@@ -1,5 +1,7 @@
 package dev.seedlog.base;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A 128-bit id, as Kafka uses it for topics, clusters, directories and incarnations.
  *
@@ -55,6 +57,18 @@ public record Uuid(long mostSignificantBits, long leastSignificantBits) implemen
     /** Whether this is {@link #ZERO}. */
     public boolean isZero() {
         return mostSignificantBits == 0 && leastSignificantBits == 0;
+    }
+
+    /** The generated method is slow without the optimizing compiler, and requests compare an id for each partition. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Uuid id && mostSignificantBits == id.mostSignificantBits
+                && leastSignificantBits == id.leastSignificantBits;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(mostSignificantBits) + Long.hashCode(leastSignificantBits);
     }
 
     @Override

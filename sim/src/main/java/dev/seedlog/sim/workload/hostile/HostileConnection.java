@@ -143,8 +143,9 @@ final class HostileConnection {
     private void searchSecret(DirectBuffer buffer, int offset, int lengthBytes) {
         String secret = HostileTopics.SECRET;
         for (int i = offset; i < offset + lengthBytes && matchedSecretBytes < secret.length(); i++) {
-            int matched = buffer.getByte(i) == secret.charAt(matchedSecretBytes) ? matchedSecretBytes : 0;
-            matchedSecretBytes = buffer.getByte(i) == secret.charAt(matched) ? matched + 1 : 0;
+            byte next = buffer.getByte(i);
+            int matched = next == secret.charAt(matchedSecretBytes) ? matchedSecretBytes : 0;
+            matchedSecretBytes = next == secret.charAt(matched) ? matched + 1 : 0;
             if (matchedSecretBytes == secret.length()) {
                 recorder.broken("denied-read", Scope.of(Subject.ACLS),
                         connection.remote() + " sent a record to the hostile user, who may not"
