@@ -1,6 +1,7 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.ProducerStates;
@@ -72,6 +73,11 @@ public interface CompactableLog {
 
     /** Ends the compaction. Retention stays paused until {@link #resumeRetention} or its next check. */
     void endCompaction();
+
+    Uuid topicId();
+
+    /** See {@link PartitionLog#setFullyReplicated}. */
+    boolean isFullyReplicated();
 
     /** Deletes the segments below the log start that the compaction was reading. */
     void resumeRetention();

@@ -2,6 +2,7 @@ package dev.seedlog.log;
 
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.ProducerStates;
@@ -137,5 +138,15 @@ final class CompactableStorage implements CompactableLog {
     @Override
     public void resumeRetention() {
         storage.retention.resume();
+    }
+
+    @Override
+    public Uuid topicId() {
+        return log.topicId;
+    }
+
+    @Override
+    public boolean isFullyReplicated() {
+        return log.isFullyReplicated;
     }
 }

@@ -70,6 +70,8 @@ final class LogState implements LogView {
     @Nullable OngoingCompaction compaction;
     /** The rebuild of a segment's indexes that runs now. */
     @Nullable IndexRebuild indexRebuild;
+    /** See {@link PartitionLog#setFullyReplicated}. */
+    boolean isFullyReplicated = true;
     boolean closed;
 
     /** An empty log without a segment. */
@@ -182,6 +184,7 @@ final class LogState implements LogView {
         other.epochs = ownEpochs;
         other.producers = ownProducers;
         config = other.config;
+        isFullyReplicated = other.isFullyReplicated;
         compactedBelow = other.compactedBelow;
         highWatermark = other.highWatermark;
         setAsideCommittedRecords = other.setAsideCommittedRecords;

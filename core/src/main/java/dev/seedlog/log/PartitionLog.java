@@ -378,6 +378,14 @@ public final class PartitionLog {
         return log.recoveryPoint;
     }
 
+    /**
+     * Sets whether all replicas are in sync. Otherwise no tombstone or transaction marker expires. A replica that missed
+     * it would keep a deleted key, or take aborted records for part of a later transaction.
+     */
+    public void setFullyReplicated(boolean areAllInSync) {
+        log.isFullyReplicated = areAllInSync;
+    }
+
     /** The current offsets, for an event. */
     public LogExtent extent() {
         return new LogExtent(log.logStartOffset, log.logEndOffset, log.highWatermark);

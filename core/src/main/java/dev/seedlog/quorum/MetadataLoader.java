@@ -108,7 +108,7 @@ public final class MetadataLoader {
     }
 
     private void take(RecordBatch batch) {
-        observer.committed(driver.settings().nodeId(), QuorumObserver.CommittedBatch.of(batch));
+        observer.committed(driver.settings().nodeId(), batch);
         if (batch.isControl()) {
             loader.skipTo(batch.nextOffset(), batch.partitionLeaderEpoch());
         } else {

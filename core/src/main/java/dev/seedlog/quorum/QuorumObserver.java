@@ -22,7 +22,7 @@ public interface QuorumObserver {
     record CommittedBatch(long baseOffset, long nextOffset, int epoch, long checksum) {
 
         /** The position and the checksum of a batch. */
-        static CommittedBatch of(RecordBatch batch) {
+        public static CommittedBatch of(RecordBatch batch) {
             return new CommittedBatch(batch.baseOffset(), batch.nextOffset(), batch.partitionLeaderEpoch(),
                     batch.crc());
         }
@@ -32,8 +32,8 @@ public interface QuorumObserver {
     default void leads(int nodeId, int epoch) {
     }
 
-    /** A node has read a committed batch. After a restart it reads some again. */
-    default void committed(int nodeId, CommittedBatch batch) {
+    /** A node has read a committed batch, which is valid during the call. After a restart it reads some again. */
+    default void committed(int nodeId, RecordBatch batch) {
     }
 
     /**

@@ -47,6 +47,7 @@ final class ReplicaRoles {
     /** Leads or follows, as the metadata says. No appends may be queued. */
     void update(Replica replica) {
         PartitionImage partition = replica.metadata();
+        replica.requireLog().setFullyReplicated(partition.isr().size() == partition.replicas().size());
         boolean isComplete = incomplete.update(replica, partition);
         boolean isOnline = directories.of(replica.requireLog()).health().isOnline();
         if (!isOnline || !isComplete) {

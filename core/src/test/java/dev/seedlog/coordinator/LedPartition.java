@@ -83,8 +83,9 @@ final class LedPartition {
         clock.advanceMillis(1_000_000);
         replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas, producerBytes);
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
-        coordinators = new CoordinatorRuntime<>(TOPIC, () -> image, () -> new GroupMachine(config, new GroupEnv(new SeededRandom(3), Probes.NONE),
-                new GroupCoordinatorMetrics(clock::nanoTime), new EntrySizes(TestBudgets.unlimited(clock))),
+        coordinators = new CoordinatorRuntime<>(TOPIC, () -> image,
+                () -> new GroupMachine(config, new GroupEnv(new SeededRandom(3), Probes.NONE),
+                        new GroupCoordinatorMetrics(clock::nanoTime), new EntrySizes(TestBudgets.unlimited(clock))),
                 new GroupRecordCodec(),
                 new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
                 codecs, logs, UnexpectedFailures.forbidden());

@@ -147,7 +147,8 @@ final class GroupStory {
     }
 
     private void begin() {
-        machine = new GroupMachine(config, new GroupEnv(random.fork("epoch " + epoch), Probes.NONE), metrics, new EntrySizes(budget));
+        machine = new GroupMachine(config, new GroupEnv(random.fork("epoch " + epoch), Probes.NONE), metrics,
+                new EntrySizes(budget));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);

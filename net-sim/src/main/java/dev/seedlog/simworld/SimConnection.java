@@ -307,7 +307,8 @@ final class SimConnection implements Connection, Endpoint {
     // ---- sending ----
 
     private void transmit() {
-        if (state != State.OPEN && state != State.DRAINING || peer == null) {
+        // An acknowledgement can arrive during a turn, whose messages must wait for its end.
+        if (touched || state != State.OPEN && state != State.DRAINING || peer == null) {
             return;
         }
         if (plainToTls && !queue.isEmpty()) {

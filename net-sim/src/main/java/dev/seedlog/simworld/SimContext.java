@@ -68,7 +68,7 @@ final class SimContext {
     }
 
     void observeIo(IoObserver other) {
-        ioObserver = other;
+        ioObserver = ioObserver == IoObserver.NONE ? other : new IoObserverPair(ioObserver, other);
     }
 
     IoObserver ioObserver() {

@@ -47,6 +47,11 @@ final class SimDirectory extends Inode {
         return inode == entries.get(name) ? inode : null;
     }
 
+    /** The inode that has this name if a power failure undoes all unflushed changes. */
+    @Nullable Inode flushedEntry(String name) {
+        return durable.get(name);
+    }
+
     /** The inode that certainly has this name or its former one after a power failure. */
     @Nullable Inode durableEntry(String name, String formerName) {
         Inode inode = entries.get(name);

@@ -326,6 +326,20 @@ public final class SimDisk {
         return new byte[0];
     }
 
+    /** The content of a file that is replaced by renames, if a power failure undoes all that it may; empty if it is gone. */
+    public byte[] flushedContent(String path) {
+        Inode at = root;
+        for (String name : names(path)) {
+            at = at instanceof SimDirectory directory ? directory.flushedEntry(name) : null;
+        }
+        return at instanceof SimFile file ? file.durablePrefix() : new byte[0];
+    }
+
+    /** Whether a file exists. */
+    public boolean isFile(String path) {
+        return find(path) instanceof SimFile;
+    }
+
     /** Whether a directory exists. */
     public boolean isDirectory(String path) {
         return find(path) instanceof SimDirectory;

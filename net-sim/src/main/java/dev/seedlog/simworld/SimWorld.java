@@ -75,7 +75,7 @@ public final class SimWorld {
         context.observe(other);
     }
 
-    /** Sets the observer of connections and files. */
+    /** Adds an observer of connections and files. */
     public void observeIo(IoObserver other) {
         context.observeIo(other);
     }

@@ -70,7 +70,7 @@ final class ClusterRun {
             add(node, event);
         }
         if (hasFaults && event instanceof MachineEvent.End) {
-            servers.nodes().stream().filter(server -> server.node().name().equals(node)).forEach(nemesis::onEnded);
+            servers.named(node).ifPresent(nemesis::onEnded);
         }
     }
 
@@ -116,7 +116,7 @@ final class ClusterRun {
         if (!(thrown instanceof SimFailure failure)) {
             return aborted("harness-failed", Verdict.BROKEN, Scope.CLUSTER, thrown.toString(), thrown);
         }
-        boolean isOfNode = servers.has(failure.node());
+        boolean isOfNode = servers.named(failure.node()).isPresent();
         boolean isOfQuorum = failure.getCause() instanceof InvariantViolation broken
                 && (broken.id().startsWith("quorum-") || broken.id().startsWith("raft-"));
         return aborted(isOfNode ? "node-failed" : "client-failed", isOfNode ? Verdict.VIOLATED : Verdict.BROKEN,
@@ -134,7 +134,8 @@ final class ClusterRun {
 
     private SeedResult result(Verdict verdict, List<Violation> violations) {
         return new SeedResult(plan.noiseSeed(), verdict, world.nowNanos(), world.events(),
-                new SeedResult.TraceMark(world.trace().hex(), world.trace().checkpoints()), new SeedResult.Coverage(totals, nemesis.missed()), violations,
+                new SeedResult.TraceMark(world.trace().hex(), world.trace().checkpoints()),
+                new SeedResult.Coverage(totals, nemesis.missed()), violations,
                 timeline.explain(violations));
     }
 

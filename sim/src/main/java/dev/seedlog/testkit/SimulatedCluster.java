@@ -19,7 +19,6 @@ import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.oracle.ClusterOracle;
 import dev.seedlog.sim.oracle.EventRate;
-import dev.seedlog.sim.oracle.QuorumWatch;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Timeline;
@@ -354,8 +353,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
      * of {@link #metadata}, and need not recover at the end.
      */
     public SimulatedCluster allowAnotherHistory(Collection<SimulatedNode> founders) {
-        CommittedMetadata history = new CommittedMetadata();
-        new QuorumWatch(history);
+        CommittedMetadata history = oracle.newHistory();
         founders.forEach(node -> node.joinHistory(history));
         return this;
     }

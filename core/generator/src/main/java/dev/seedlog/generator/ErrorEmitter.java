@@ -41,7 +41,7 @@ final class ErrorEmitter {
 
     private void emitField(FieldDefinition field) {
         String value = Emission.own(field);
-        if (isErrorCode(field)) {
+        if (isCounted(field)) {
             text.line("counter.count(" + value + ");");
         } else if (leadsToErrors(field)) {
             text.line("if (" + value + " != null) {");
@@ -57,11 +57,16 @@ final class ErrorEmitter {
     }
 
     private boolean hasErrors(StructDefinition candidate) {
-        return candidate.fields().stream().anyMatch(field -> isErrorCode(field) || leadsToErrors(field));
+        return candidate.fields().stream().anyMatch(field -> isCounted(field) || leadsToErrors(field));
     }
 
     private static boolean isErrorCode(FieldDefinition field) {
         return field.javaName().equals(ERROR_CODE) && field.type().isSingle(Primitive.INT16);
+    }
+
+    /** AddPartitionsToTxn has another name for the errors of its partitions. */
+    private static boolean isCounted(FieldDefinition field) {
+        return isErrorCode(field) || field.javaName().equals("partitionErrorCode");
     }
 
     private boolean leadsToErrors(FieldDefinition field) {

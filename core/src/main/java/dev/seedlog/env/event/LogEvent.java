@@ -84,7 +84,8 @@ public sealed interface LogEvent extends PartitionEvent {
     }
 
     /** A compacted segment has replaced others. */
-    record Compacted(TopicPartition partition, long firstOffset, long lastOffset, long fromBytes, long toBytes)
+    record Compacted(TopicPartition partition, Uuid topicId, String directory, long firstOffset, long lastOffset,
+            long fromBytes, long toBytes)
             implements LogEvent, Removal {
         @Override
         public void log(Logger to) {

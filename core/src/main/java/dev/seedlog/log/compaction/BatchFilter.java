@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.env.Probes;
 import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerStates;
@@ -60,9 +61,11 @@ final class BatchFilter {
     private @Nullable BatchBuilder builder;
     @LateInit
     private ProducerStates producers;
+    private Probes probes = Probes.NONE;
     private long mappedEndOffset;
     private long rangeEndOffset;
     private long nowMs;
+    private boolean mayExpire;
     private long deleteRetentionMs;
     private int previousLeaderEpoch;
 
@@ -92,10 +95,12 @@ final class BatchFilter {
         builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
         step = Step.NONE;
         producers = log.producers();
+        probes = log.context().probes();
         previousLeaderEpoch = RecordBatch.NO_LEADER_EPOCH;
         mappedEndOffset = mappedEnd;
         rangeEndOffset = rangeEnd;
         nowMs = log.context().clock().epochMillis();
+        mayExpire = log.isFullyReplicated();
         deleteRetentionMs = log.config().compaction().deleteRetentionMs();
     }
 
@@ -142,7 +147,14 @@ final class BatchFilter {
         beginsEpoch = batch.partitionLeaderEpoch() != previousLeaderEpoch;
         previousLeaderEpoch = batch.partitionLeaderEpoch();
         boolean drops = discarded
-                && (!batch.isControl() || batch.hasDeleteHorizon() && batch.baseTimestamp() <= nowMs);
+                && (!batch.isControl() || isExpired(batch));
+        if (isExpired(batch)) {
+            if (batch.isControl()) {
+                probes.hit("log.cleaner.marker-expired");
+            } else {
+                probes.hit("log.cleaner.tombstone-expired");
+            }
+        }
         kept.clear();
         tombstoneKept = false;
         if (!drops) {
@@ -180,8 +192,12 @@ final class BatchFilter {
             return false;
         }
         long newest = keys.offsetOf(hash);
-        boolean expired = !reader.hasValue() && batch.hasDeleteHorizon() && nowMs >= batch.baseTimestamp();
+        boolean expired = !reader.hasValue() && isExpired(batch);
         return reader.offset() >= newest && !expired;
+    }
+
+    private boolean isExpired(RecordBatch batch) {
+        return mayExpire && batch.hasDeleteHorizon() && batch.baseTimestamp() <= nowMs;
     }
 
     private boolean carriesProducerState(RecordBatch batch) {

@@ -141,8 +141,9 @@ final class SegmentSwap {
         // The active segment is never compacted, so another one follows.
         List<Segment> segments = log.segments();
         long nextOffset = segments.get(segments.indexOf(cleaned) + 1).baseOffset();
-        log.context().probes().report(LOGGER, new LogEvent.Compacted(log.partition(), cleaned.baseOffset(),
-                nextOffset - 1, replaced.stream().mapToLong(Segment::sizeBytes).sum(), cleaned.sizeBytes()));
+        log.context().probes().report(LOGGER,
+                new LogEvent.Compacted(log.partition(), log.topicId(), log.directory(), cleaned.baseOffset(),
+                        nextOffset - 1, replaced.stream().mapToLong(Segment::sizeBytes).sum(), cleaned.sizeBytes()));
     }
 
     /** Whether the log still has the compacted segment: a truncation or retention may have removed it. */

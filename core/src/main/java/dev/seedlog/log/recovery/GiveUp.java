@@ -5,6 +5,7 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.log.Manifest;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.DamageMarker;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GiveUp {
 
+    private final TopicPartition partition;
     private final StoppedLog log;
     private final List<SegmentExcision> excisions = new ArrayList<>();
     private final List<String> remaining = new ArrayList<>();
@@ -37,6 +39,7 @@ public final class GiveUp {
      * @throws CorruptFileException if the log must be recovered first
      */
     public GiveUp(ShardEnv env, String logDirectory, TopicPartition partition) {
+        this.partition = partition;
         log = new StoppedLog(env, logDirectory, partition);
         if (log.isSwapping()) {
             throw new CorruptFileException(log.directory(), "a compaction is incomplete; start and stop the broker");
@@ -92,6 +95,8 @@ public final class GiveUp {
         steps.add(next -> {
             close();
             excisions.forEach(SegmentExcision::replace);
+            ranges().forEach(
+                    range -> log.context.probes().happened(new RepairEvent.GaveUpRange(partition, range.toString())));
             flushDirectory(next);
         });
         proceed(null, done);

@@ -4,6 +4,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class CommittedMetadata implements QuorumObserver {
     }
 
     @Override
-    public void committed(int nodeId, CommittedBatch batch) {
+    public void committed(int nodeId, RecordBatch batch) {
         observers.forEach(each -> each.committed(nodeId, batch));
     }
 

@@ -59,8 +59,9 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
      * @param key the hash of its key, or null without one
      * @param kind its role in a transaction
      * @param producerId the id of its producer, or -1
+     * @param isTombstone whether it has no value
      */
-    public record Entry(int epoch, int hash, @Nullable Integer key, Kind kind, long producerId) {
+    public record Entry(int epoch, int hash, @Nullable Integer key, Kind kind, long producerId, boolean isTombstone) {
 
         /** The record at the reader's position. */
         public static Entry of(RecordReader record) {
@@ -71,7 +72,19 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
                 hash = mix(hash, header.buffer(), header.valueOffset(), header.valueLength());
             }
             Integer key = record.hasKey() ? mix(0, record.buffer(), record.keyOffset(), record.keyLength()) : null;
-            return new Entry(record.leaderEpoch(), hash, key, Kind.of(record), record.batch().producerId());
+            return new Entry(record.leaderEpoch(), hash, key, Kind.of(record), record.batch().producerId(),
+                    !record.hasValue());
+        }
+
+        /** For example {@code a commit marker of producer 7}. */
+        public String describe() {
+            String what = switch (kind) {
+                case COMMIT -> "a commit marker";
+                case ABORT -> "an abort marker";
+                case PLAIN -> isTombstone ? "a tombstone" : "a record";
+                case TRANSACTIONAL -> isTombstone ? "a transactional tombstone" : "a transactional record";
+            };
+            return what + (producerId < 0 ? "" : " of producer " + producerId);
         }
     }
 

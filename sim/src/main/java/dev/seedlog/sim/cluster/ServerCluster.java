@@ -111,9 +111,9 @@ public final class ServerCluster {
         return nodes.stream().allMatch(each -> each.node().running());
     }
 
-    /** Whether there is a node with this name. */
-    public boolean has(String name) {
-        return nodes.stream().anyMatch(each -> each.node().name().equals(name));
+    /** The node with this name; empty for a client. */
+    public Optional<ServerNode> named(String name) {
+        return nodes.stream().filter(each -> each.node().name().equals(name)).findFirst();
     }
 
     /** The unflushed bytes that were lost in power failures. */

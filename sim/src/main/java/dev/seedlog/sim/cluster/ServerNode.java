@@ -287,6 +287,11 @@ public final class ServerNode {
         return directories;
     }
 
+    /** The log directory that has its metadata log. */
+    public String metadataDirectory() {
+        return setting(METADATA_LOG_DIR, directories.get(0));
+    }
+
     /** The directory of a partition's log; null if it has none, or two at the moment because the replica moves. */
     public @Nullable String directoryOf(TopicPartition partition) {
         String found = null;

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Draws the plan of a seed. Each seed leaves some things out, so that others have more effect (swarm testing). */
 public final class SwarmDraw {
@@ -86,6 +87,7 @@ public final class SwarmDraw {
             drawMemory(root.fork("memory"), shards, node);
             StateFlood.configure(node);
         }
+        drawDeleteRetention(root.fork("delete retention"), plan, mix, node);
         drawTurnBudget(root.fork("turn budget"), node);
         if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
             // With two windows, clients accumulate the unused quota of a second.
@@ -116,6 +118,23 @@ public final class SwarmDraw {
     private static void drawTurnBudget(RandomSource random, Map<String, String> node) {
         if (random.nextInt(4) == 0) {
             node.put("seedlog.turn.max.work", String.valueOf(300 + random.nextInt(2_000)));
+        }
+    }
+
+    /**
+     * Lets tombstones and markers expire within a run, and in some runs rolls the coordinators' logs so that they are
+     * compacted. As in Kafka, a replica must not return to a state that is older than {@code delete.retention.ms}. So
+     * replicated runs with faults that do this keep the default.
+     */
+    private static void drawDeleteRetention(RandomSource random, Plan plan, FaultMix mix, Map<String, String> node) {
+        boolean mayRewind = !plan.settings().flushedAcks() || Stream.of(FaultKind.BIT_ROT, FaultKind.MISDIRECTED_WRITE,
+                FaultKind.CARELESS_OPERATOR).anyMatch(kind -> mix.mean(kind) > 0);
+        if (!plan.settings().beyondBudget() && (plan.topology().replicas() == 1 || !mayRewind)
+                && random.nextInt(3) > 0) {
+            node.put("log.cleaner.delete.retention.ms", String.valueOf(1_000 * random.nextInt(10)));
+        }
+        if (random.nextInt(4) == 0) {
+            node.put("log.roll.ms", "10000");
         }
     }
 

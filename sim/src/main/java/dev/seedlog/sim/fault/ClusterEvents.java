@@ -2,6 +2,7 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.record.RecordBatch;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class ClusterEvents implements QuorumObserver {
     }
 
     @Override
-    public void committed(int nodeId, CommittedBatch batch) {
+    public void committed(int nodeId, RecordBatch batch) {
         if (batch.baseOffset() > committedOffset) {
             committedOffset = batch.baseOffset();
             look();

@@ -2,8 +2,11 @@ package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.histories.Extras;
+import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -13,6 +16,7 @@ import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.simworld.WorldObserver;
 import java.util.List;
@@ -34,6 +38,7 @@ public final class ClusterOracle {
     private final Recorder recorder;
     private final QuorumWatch quorum;
     private final ReplicaWatch replicas;
+    private final DecisionWatches decisions;
     private final RecoveryCheck recovery;
     private final EventRate rate;
     private @Nullable Clients clients;
@@ -58,7 +63,11 @@ public final class ClusterOracle {
                         .filter(server -> DamagedFiles.isDamaged(server, partition))
                         .isPresent());
         replicas = new ReplicaWatch(world, cluster, recorder);
-        replicas.observe(new RecordEvents(events));
+        decisions = new DecisionWatches(world, cluster, recorder);
+        replicas.observe(new RecordEvents((node, record) -> {
+            decisions.onCommitted(record);
+            events.onEvent(node, record);
+        }));
         recovery = new RecoveryCheck(cluster, replicas);
         rate = new EventRate(world, plan.workload());
         world.probes().observeMemory(new MemoryWatch(recorder));
@@ -67,6 +76,15 @@ public final class ClusterOracle {
     /** Judges an event of a node, in the middle of its turn. */
     public void onEvent(String node, Event event) {
         mayHaveGaps |= event instanceof RepairEvent.GaveUpRange;
+        if (event instanceof MachineEvent.FileChanged file) {
+            decisions.onFault(node, file.path());
+        } else if (event instanceof MachineEvent) {
+            replicas.onClocks();
+        } else if (event instanceof LogEvent.Compacted compacted) {
+            cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
+        } else if (event instanceof ReplicaEvent.Moved moved) {
+            cluster.named(node).ifPresent(server -> replicas.onMoved(server, moved));
+        }
     }
 
     /** The history, in which clients record their operations and the watches their violations. */
@@ -108,7 +126,16 @@ public final class ClusterOracle {
     /** Allows the loss of the metadata from an offset on. The records of the partitions must still survive. */
     public void beforeQuorumRecovery(long endOffset) {
         quorum.forget();
+        decisions.beforeAnotherHistory();
         cluster.metadata().rewindTo(endOffset);
+    }
+
+    /** Allows some nodes to write another metadata log. Returns the observer that compares them with each other. */
+    public CommittedMetadata newHistory() {
+        decisions.beforeAnotherHistory();
+        CommittedMetadata history = new CommittedMetadata();
+        new QuorumWatch(history);
+        return history;
     }
 
     /** Allows the logs of a topic to advance their start by requests that are not in the history. */
@@ -156,7 +183,7 @@ public final class ClusterOracle {
         if (obstacle != null) {
             stuck(obstacle.scope(), obstacle.what());
         }
-        recovery.compareReplicas(members, new QuietReplicas(cluster, readEnds, recorder));
+        recovery.compareReplicas(members, new QuietReplicas(cluster, replicas, readEnds, recorder));
         if (obstacle == null) {
             replicas.checkMarkers();
         }

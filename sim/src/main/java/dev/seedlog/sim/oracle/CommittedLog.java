@@ -4,9 +4,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ReplicaLog.Entry;
 import dev.seedlog.sim.cluster.ReplicaLog.Kind;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -22,6 +20,8 @@ final class CommittedLog {
     /** The largest high watermark that any replica has reported. Unlike {@link #endOffset}, it never lags. */
     long maxHighWatermark;
     private final TreeMap<Long, Entry> records = new TreeMap<>();
+    /** The values of {@link #maxHighWatermark} by virtual time in milliseconds. */
+    private final TreeMap<Long, Long> highWatermarks = new TreeMap<>();
     /** The first offsets of the open transactions, by producer id. */
     private final Map<Long, Long> openTransactions = new HashMap<>();
 
@@ -56,38 +56,49 @@ final class CommittedLog {
                 .reduce(highWatermark, Math::min);
     }
 
+    /** A replica has reported a high watermark above {@link #maxHighWatermark}. */
+    void advance(long highWatermark, long nowMs) {
+        maxHighWatermark = highWatermark;
+        highWatermarks.put(nowMs, highWatermark);
+    }
+
+    /** The highest high watermark up to a time. */
+    long highWatermarkAt(long ms) {
+        Map.Entry<Long, Long> then = highWatermarks.floorEntry(ms);
+        return then == null ? 0 : then.getValue();
+    }
+
     /** Checks that a replica has all committed records from the log start offset on, or those that compaction keeps. */
-    void checkComplete(ReplicaLog replica, boolean compacted, Differences wrong) {
-        Set<Long> kept = compacted ? keptByCompaction() : records.keySet();
-        records.tailMap(startOffset).forEach((offset, record) -> {
-            if (replica.records().containsKey(offset)) {
-                compare(offset, record, replica.records().get(offset), wrong);
-            } else if (offset >= replica.endOffset() || kept.contains(offset)) {
-                wrong.add(offset,
-                        "lacks offset " + offset + ", committed in epoch " + record.epoch() + "; its log ends at "
-                                + replica.endOffset() + ", the committed log at " + endOffset);
+    void checkComplete(ReplicaLog replica, CompactionRule rule, Differences wrong) {
+        checkRange(replica, 0, Long.MAX_VALUE, rule, wrong);
+    }
+
+    /** The same for the offsets from {@code fromOffset} on and below {@code toOffset}. */
+    void checkRange(ReplicaLog replica, long fromOffset, long toOffset, CompactionRule rule, Differences wrong) {
+        Map<Long, String> needed =
+                rule.isCompacted() ? rule.needed(records.tailMap(startOffset, true), replica.records().keySet())
+                        : Map.of();
+        long firstOffset = Math.max(startOffset, fromOffset);
+        records.subMap(firstOffset, Math.max(firstOffset, toOffset)).forEach((offset, record) -> {
+            Entry found = replica.records().get(offset);
+            boolean isInside = offset < replica.endOffset();
+            if (found != null) {
+                compare(offset, record, found, wrong);
+            } else if (!isInside || !rule.isCompacted() || needed.containsKey(offset)) {
+                wrong.add(offset, "lacks offset " + offset + ", " + record.describe() + " from epoch " + record.epoch()
+                        + (isInside && rule.isCompacted() ? ", although " + needed.get(offset)
+                                : "; its log ends at " + replica.endOffset() + ", and should end at " + endOffset));
             }
         });
     }
 
-    /**
-     * The offsets that compaction must keep: transaction markers, and the newest record of each key. A record of a
-     * transaction counts if its next marker is a commit. No run lasts for {@code delete.retention.ms}.
-     */
-    private Set<Long> keptByCompaction() {
-        Set<Long> kept = new HashSet<>();
-        Set<Integer> keys = new HashSet<>();
-        Map<Long, Kind> nextMarkers = new HashMap<>();
-        records.descendingMap().forEach((offset, record) -> {
-            if (record.kind().isMarker()) {
-                nextMarkers.put(record.producerId(), record.kind());
-                kept.add(offset);
-            } else if ((record.kind() == Kind.PLAIN || nextMarkers.get(record.producerId()) == Kind.COMMIT)
-                    && record.key() != null && keys.add(record.key())) {
-                kept.add(offset);
-            }
-        });
-        return kept;
+    /** The records of a replica in a range, to compare another one with. */
+    static CommittedLog of(ReplicaLog replica, long startOffset, long endOffset) {
+        CommittedLog log = new CommittedLog();
+        log.records.putAll(replica.records().headMap(endOffset));
+        log.startOffset = startOffset;
+        log.endOffset = Math.min(endOffset, replica.endOffset());
+        return log;
     }
 
     private static void compare(long offset, Entry known, Entry other, Differences wrong) {

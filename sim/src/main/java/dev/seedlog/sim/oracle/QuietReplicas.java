@@ -3,7 +3,6 @@ package dev.seedlog.sim.oracle;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -23,7 +22,7 @@ import java.util.TreeMap;
  *
  * @param ends the end offsets of the clients' partitions
  */
-record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> ends, Recorder recorder) {
+record QuietReplicas(ServerCluster cluster, ReplicaWatch watch, Map<TopicPartition, Long> ends, Recorder recorder) {
 
     /** Reports the partitions of which a node has several logs. */
     void checkOneLogEach(ServerNode server) {
@@ -37,9 +36,7 @@ record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> ends, Reco
     /** Reports the differences between some replicas of a partition, which include the leader. */
     void compare(TopicPartition partition, int leaderId, List<ServerNode> servers) {
         Map<Integer, ReplicaLog> replicas = new TreeMap<>();
-        ConfigsImage configs = cluster.metadata().newest().configs();
-        boolean compacted =
-                servers.stream().anyMatch(server -> RetentionCheck.of(configs, partition.topic(), server).compacts());
+        CompactionRule rule = watch.ruleOf(cluster.metadata().topicId(partition.topic()), partition);
         for (ServerNode server : servers) {
             int broker = server.id();
 
@@ -58,8 +55,8 @@ record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> ends, Reco
             replicas.forEach((broker, follower) -> {
                 // The newest offset commits may still be on their way to the follower.
                 long replicated = Math.max(follower.endOffset(), ends.getOrDefault(partition, 0L));
-                checkContains(follower, leader, replicated, compacted, wrong(broker, partition));
-                checkContains(leader, follower, Long.MAX_VALUE, compacted, wrong(leaderId, partition));
+                checkContains(follower, leader, replicated, rule, wrong(broker, partition));
+                checkContains(leader, follower, Long.MAX_VALUE, rule, wrong(leaderId, partition));
             });
         }
     }
@@ -69,12 +66,9 @@ record QuietReplicas(ServerCluster cluster, Map<TopicPartition, Long> ends, Reco
                 "broker " + broker + " of " + partition + " " + what);
     }
 
-    private static void checkContains(ReplicaLog replica, ReplicaLog other, long endOffset, boolean compacted,
+    private static void checkContains(ReplicaLog replica, ReplicaLog other, long endOffset, CompactionRule rule,
             Differences wrong) {
-        CommittedLog expected = new CommittedLog();
-        expected.commit(other, endOffset, false, wrong);
         // Retention may have deleted different segments.
-        expected.startOffset = replica.firstOffset();
-        expected.checkComplete(replica, compacted, wrong);
+        CommittedLog.of(other, replica.firstOffset(), endOffset).checkComplete(replica, rule, wrong);
     }
 }

@@ -3,6 +3,7 @@ package dev.seedlog.sim.oracle;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +43,8 @@ public final class QuorumWatch implements QuorumObserver {
     }
 
     @Override
-    public void committed(int nodeId, CommittedBatch batch) {
+    public void committed(int nodeId, RecordBatch read) {
+        CommittedBatch batch = CommittedBatch.of(read);
         CommittedBatch known = committed.computeIfAbsent(batch.baseOffset(), unseen -> batch);
         Map.Entry<Long, CommittedBatch> before = committed.lowerEntry(batch.baseOffset());
         boolean follows = before == null || before.getValue().nextOffset() <= batch.baseOffset();

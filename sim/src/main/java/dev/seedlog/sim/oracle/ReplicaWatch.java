@@ -5,6 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.env.event.LogEvent;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.LeaderRecoveryState;
@@ -18,6 +21,7 @@ import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.LogObserver;
+import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
@@ -26,6 +30,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +44,13 @@ public final class ReplicaWatch implements LogObserver {
 
     /** Changes of a replica within this time are compared together. */
     private static final long BATCH_NANOS = 1_000_000;
+    private static final Set<String> COORDINATOR_TOPICS =
+            Set.of(InternalTopics.CONSUMER_OFFSETS, InternalTopics.TRANSACTION_STATE);
 
     private final SimWorld world;
     private final ServerCluster cluster;
     private final Recorder recorder;
+    private final ClockSkew skew;
     private final MarkerCheck markers = new MarkerCheck();
     private final Map<Map.Entry<Uuid, TopicPartition>, CommittedLog> logs = new HashMap<>();
     private final Map<Replica, Change> changes = new HashMap<>();
@@ -70,6 +79,7 @@ public final class ReplicaWatch implements LogObserver {
     private static final class Change {
         private int electedInEpoch = -1;
         private boolean joinedIsr;
+        private final List<LogEvent.Compacted> compactions = new ArrayList<>();
         private long highWatermark;
         private long lastStableOffset;
     }
@@ -79,6 +89,7 @@ public final class ReplicaWatch implements LogObserver {
         this.world = world;
         this.cluster = cluster;
         this.recorder = recorder;
+        this.skew = new ClockSkew(world, cluster);
         world.probes().observeLogs(this);
         recorder.observeReads(this::read);
         cluster.metadata().whenNewer((before, after) -> {
@@ -114,13 +125,43 @@ public final class ReplicaWatch implements LogObserver {
     public void checkComplete(ServerNode server, Uuid topicId, TopicPartition partition) {
         ReplicaLog content = server.log(partition);
         if (content != null && !recorder.isBeyondBudget()) {
-            log(topicId, partition).checkComplete(content, isCompacted(partition, server.node()),
+            log(topicId, partition).checkComplete(content, ruleOf(topicId, partition),
                     differences(partition, server.node().name() + ", which leads " + partition + " in the end,"));
         }
     }
 
-    private boolean isCompacted(TopicPartition partition, SimNode node) {
-        return retentions(partition, node).anyMatch(RetentionCheck::compacts);
+    /** The rule by the most lenient settings that any broker has had, because replicas copy compacted logs. */
+    CompactionRule ruleOf(Uuid topicId, TopicPartition partition) {
+        return cluster.nodes().stream().filter(ServerNode::isBroker)
+                .flatMap(server -> retentions(partition, server.node()))
+                .filter(RetentionCheck::compacts).map(RetentionCheck::deleteRetentionMs).min(Long::compare)
+                .map(ms -> new CompactionRule(true, log(topicId, partition).highWatermarkAt(skew.timeOfAge(ms))))
+                .orElse(CompactionRule.NONE);
+    }
+
+    /** A clock may have changed. */
+    void onClocks() {
+        skew.sample();
+    }
+
+    /** A compacted segment has replaced others. It is compared when it has its final name. */
+    void onCompacted(ServerNode server, LogEvent.Compacted compacted) {
+        change(server.node(), compacted.topicId(), compacted.directory()).compactions.add(compacted);
+    }
+
+    /** Compares a copy with the log that it has just replaced. */
+    void onMoved(ServerNode server, ReplicaEvent.Moved moved) {
+        TopicPartition partition = moved.partition();
+        SimDisk disk = server.node().disk();
+        ReplicaLog source = ReplicaLog.read(disk, moved.source() + "/" + partition, 0);
+        ReplicaLog copy = ReplicaLog.read(disk, moved.target() + "/" + partition, 0);
+        CompactionRule rule = ruleOf(cluster.metadata().topicId(partition.topic()), partition);
+        Function<String, Differences> wrong = which -> (offset, what) -> recorder.broken("wrong-copy",
+                Scope.of(partition).at(offset), server.node() + " has replaced its log of " + partition + " in "
+                        + moved.source() + " by a copy in " + moved.target() + ", but the " + which + " " + what);
+        long startOffset = moved.log().startOffset();
+        CommittedLog.of(source, startOffset, Long.MAX_VALUE).checkComplete(copy, rule, wrong.apply("copy"));
+        CommittedLog.of(copy, startOffset, Long.MAX_VALUE).checkComplete(source, rule, wrong.apply("former log"));
     }
 
     /** All retention settings that a replica has had. */
@@ -136,7 +177,14 @@ public final class ReplicaWatch implements LogObserver {
             return;
         }
         CommittedLog log = log(topicId, partition);
-        log.maxHighWatermark = Math.max(log.maxHighWatermark, highWatermark);
+        if (highWatermark > log.maxHighWatermark) {
+            if (COORDINATOR_TOPICS.contains(partition.topic()) && node.disk().isDirectory(directory)) {
+                // The responses that have waited for these records are judged next.
+                ReplicaLog.forEachRecord(node.disk(), directory, log.maxHighWatermark,
+                        passOn(node, topicId, partition, highWatermark));
+            }
+            log.advance(highWatermark, Nanos.toMillis(world.nowNanos()));
+        }
         if (highWatermark > log.endOffset) {
             Change change = change(node, topicId, directory);
             change.highWatermark = Math.max(change.highWatermark, highWatermark);
@@ -234,26 +282,45 @@ public final class ReplicaWatch implements LogObserver {
         boolean isElected = change.electedInEpoch == leaderEpoch;
         boolean mustHaveAll = isElected || change.joinedIsr;
         ReplicaLog content =
-                ReplicaLog.read(replica.node.disk(), replica.directory, mustHaveAll ? 0 : knownEndOffset, record -> {
-                    if (record.offset() < change.highWatermark) {
-                        observers.forEach(
-                                each -> each.committed(replica.node.name(), replica.topicId, partition, record));
-                    }
-                });
+                ReplicaLog.read(replica.node.disk(), replica.directory,
+                        mustHaveAll || !change.compactions.isEmpty() ? 0 : knownEndOffset,
+                        passOn(replica.node, replica.topicId, partition, change.highWatermark));
         String subject = replica.node.name() + ", which ";
         if (mustHaveAll && recorder.isBeyondBudget()) {
             log.endOffset = 0;
         } else if (mustHaveAll) {
             String role = isElected ? "leads " + partition + " in epoch " + leaderEpoch
                     : "joins the ISR of " + partition;
-            boolean compacted = isCompacted(partition, replica.node);
-            log.checkComplete(content, compacted, differences(partition, subject + role + ","));
+
+            log.checkComplete(content, ruleOf(replica.topicId, partition),
+                    differences(partition, subject + role + ","));
         }
         log.commit(content, change.highWatermark, recorder.isBeyondBudget(),
                 differences(partition, subject + "shows records of " + partition + " as committed,"));
         if (change.highWatermark > knownEndOffset && !broken && !recorder.isBeyondBudget()) {
             checkTransactions(replica, partition, knownEndOffset, change);
         }
+        // A record that is committed but not read yet may be the reason of a removal.
+        if (!broken && !recorder.isBeyondBudget() && log.endOffset >= log.maxHighWatermark) {
+            change.compactions.forEach(compacted -> checkCompaction(replica, content, compacted));
+        }
+    }
+
+    private Consumer<RecordReader> passOn(SimNode node, Uuid topicId, TopicPartition partition, long highWatermark) {
+        return record -> {
+            if (record.offset() < highWatermark) {
+                observers.forEach(each -> each.committed(node.name(), topicId, partition, record));
+            }
+        };
+    }
+
+    /** A truncation may have removed a part of the compacted range since. */
+    private void checkCompaction(Replica replica, ReplicaLog content, LogEvent.Compacted compacted) {
+        TopicPartition partition = compacted.partition();
+        log(replica.topicId, partition).checkRange(content, Math.max(compacted.firstOffset(), content.firstOffset()),
+                Math.min(compacted.lastOffset() + 1, content.endOffset()), ruleOf(replica.topicId, partition),
+                (offset, what) -> recorder.broken("wrong-compaction", Scope.of(partition).at(offset),
+                        replica.node + " has compacted " + partition + ", and now " + what));
     }
 
     private void checkTransactions(Replica replica, TopicPartition partition, long fromOffset, Change change) {

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Checks that retention deletes a segment only if all its records are older than {@code retention.ms}, or if the
  * segments after it have at least {@code retention.bytes}.
  */
-record RetentionCheck(String policy, long retentionMs, long retentionBytes) {
+record RetentionCheck(String policy, long retentionMs, long retentionBytes, long deleteRetentionMs) {
 
     private static final String WEEK_HOURS = "168";
+    private static final String DAY_MS = "86400000";
 
     /** The retention of a topic on a broker: by the topic's configuration, else by the broker's. */
     static RetentionCheck of(ConfigsImage configs, String topic, ServerNode server) {
@@ -33,7 +34,9 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes) {
                 config.getOrDefault("cleanup.policy", broker.apply("log.cleanup.policy", "delete")),
                 retentionMs.isEmpty() ? coarseRetentionMs(broker) : Long.parseLong(retentionMs),
                 Long.parseLong(
-                        config.getOrDefault("retention.bytes", broker.apply("log.retention.bytes", "-1"))));
+                        config.getOrDefault("retention.bytes", broker.apply("log.retention.bytes", "-1"))),
+                Long.parseLong(config.getOrDefault("delete.retention.ms",
+                        broker.apply("log.cleaner.delete.retention.ms", DAY_MS))));
     }
 
     private static long coarseRetentionMs(BinaryOperator<String> broker) {

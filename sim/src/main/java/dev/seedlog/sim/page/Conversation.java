@@ -1,5 +1,6 @@
 package dev.seedlog.sim.page;
 
+import dev.seedlog.sim.cluster.FrameSplitter;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Divides the bytes of one connection into requests and responses, decodes them, and adds them to a page. */
@@ -30,12 +30,22 @@ final class Conversation {
     }
 
     /** The bytes in one direction. */
-    private static final class Direction {
-        private final ExpandableArrayBuffer unframed = new ExpandableArrayBuffer();
+    private static final class Direction implements FrameSplitter.Receiver {
+        private final FrameSplitter splitter = new FrameSplitter(this);
+        private final Deque<ByteBuffer> undecoded = new ArrayDeque<>();
         private final Deque<InFlight> inFlight = new ArrayDeque<>();
-        private int unframedBytes;
         private long framedBytes;
         private long readBytes;
+
+        @Override
+        public boolean wants(ByteBuffer head, int sizeBytes) {
+            return true;
+        }
+
+        @Override
+        public void onFrame(ByteBuffer frame) {
+            undecoded.add(frame);
+        }
     }
 
     private final Page page;
@@ -55,27 +65,17 @@ final class Conversation {
 
     void onSent(long nanos, boolean isRequest, String from, String to, byte[] bytes) {
         Direction way = isRequest ? requests : responses;
-        way.unframed.putBytes(way.unframedBytes, bytes);
-        way.unframedBytes += bytes.length;
-        byte[] buffer = way.unframed.byteArray();
-        int at = 0;
-        while (way.unframedBytes - at >= Integer.BYTES) {
-            int sizeBytes = ByteBuffer.wrap(buffer).getInt(at);
-            if (sizeBytes < 0 || sizeBytes > way.unframedBytes - at - Integer.BYTES) {
-                break;
-            }
+        way.splitter.add(bytes);
+        for (ByteBuffer frame = way.undecoded.poll(); frame != null; frame = way.undecoded.poll()) {
+            int sizeBytes = frame.capacity();
             Mark mark = page.add(new Mark(Mark.Kind.MESSAGE, from, nanos, "undecodable").until(Mark.OPEN));
-            WireReader in = new WireReader().wrap(new UnsafeBuffer(buffer), at + Integer.BYTES, sizeBytes)
+            WireReader in = new WireReader().wrap(new UnsafeBuffer(frame), 0, sizeBytes)
                     .limitMemory(MAX_DECODED_BYTES);
             decode(mark.data(to, isRequest, "", sizeBytes), isRequest, to, in,
-                    ByteBuffer.wrap(buffer, at + Integer.BYTES,
-                            sizeBytes).slice());
-            at += Integer.BYTES + sizeBytes;
-            way.inFlight.add(new InFlight(way.framedBytes + at, mark));
+                    frame);
+            way.framedBytes += Integer.BYTES + sizeBytes;
+            way.inFlight.add(new InFlight(way.framedBytes, mark));
         }
-        System.arraycopy(buffer, at, buffer, 0, way.unframedBytes - at);
-        way.unframedBytes -= at;
-        way.framedBytes += at;
     }
 
     void onRead(long nanos, boolean isRequest, int lengthBytes) {

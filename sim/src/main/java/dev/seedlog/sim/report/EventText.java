@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class EventText {
 
     /** The subject and the node of a line already say these. */
-    private static final Set<String> EVIDENT = Set.of("subject", "partition", "directory", "brokerId");
+    private static final Set<String> EVIDENT = Set.of("subject", "partition", "topicId", "directory", "brokerId");
     private static final List<String> UNITS = List.of(" ms", " bytes");
 
     private EventText() {

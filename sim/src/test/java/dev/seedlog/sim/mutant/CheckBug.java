@@ -9,6 +9,15 @@ import dev.seedlog.sim.draw.SwarmDraw;
 
 /** Bugs that only one check finds, at least in some runs. */
 enum CheckBug {
+    /** A coordinator sends markers before their outcome is committed. */
+    MARKERS_BEFORE_THE_COMMIT("uncommitted-promise", VerdictOfSeed.NONE,
+            Bug.in("machine.CommitQueue", "whenCommitted/2", PlantedClusterBugs.NoCommitAwaited.class)),
+    /** A vote is sent before it is durable. */
+    VOTE_NOT_DURABLE("vote-forgotten", VerdictOfSeed.ALL,
+            ClusterBug.UNFLUSHED_VOTE_GIVEN.bug()),
+    /** A snapshot lacks the quotas. */
+    SNAPSHOT_WITHOUT_QUOTAS("wrong-snapshot", "rare-paths",
+            Bug.in("metadata.ImageSnapshot", "quotas/3", PlantedBugs.Nothing.class)),
     /** Consumers read beyond the high watermark. */
     READ_BEYOND_HIGH_WATERMARK("above-high-watermark", VerdictOfSeed.NONE,
             Bug.in("log.PartitionLog", "readForConsumer/4", PlantedBugs.NoBound.class)),

@@ -43,10 +43,10 @@ enum Mutant {
             new Trait(200, "replicas-differ", "lost-write", "no-progress", "node-failed")),
     /** Compaction removes the newest record of each key. */
     NEWEST_COMPACTED(Bug.in("log.compaction.OffsetMap", "offsetOf/1", PlantedBugs.OneMore.class),
-            new Trait(100, "lost-write", "replicas-differ", "poll-skip")),
+            new Trait(100, "lost-write", "wrong-compaction", "replicas-differ", "poll-skip")),
     /** Compaction removes tombstones before delete.retention.ms is over. */
     TOMBSTONES_REMOVED(Bug.in("log.compaction.BatchFilter", "begin/3", PlantedBugs.NoDeleteRetention.class),
-            new Trait(300, "replicas-differ", "divergent-replica")),
+            new Trait(300, "replicas-differ", "wrong-compaction", "divergent-replica")),
     /** The indexes of a segment keep their entries when its log is truncated. */
     INDEXES_NOT_TRUNCATED(Bug.in("log.segment.IndexFile", "truncateTo/1", PlantedBugs.Nothing.class),
             new Trait(200, "divergent-replica", "wrong-offset", "node-exit", "no-progress")),
@@ -58,17 +58,20 @@ enum Mutant {
             new Trait(50, "no-progress")),
     /** The copy of a log for another log directory lacks the first batch of each read. */
     COPY_LACKS_BATCHES(Bug.in("log.PartitionLog", "appendAsFollower/3", PlantedBugs.BatchLeftOut.class),
-            new Trait(100, "replicas-differ", "lost-write", "inconsistent-offsets", "lost-commit", "poll-skip")),
+            new Trait(100, "replicas-differ", "lost-write", "wrong-copy", "inconsistent-offsets", "lost-commit",
+                    "poll-skip")),
     /** Compaction removes transaction markers at once. */
     MARKERS_COMPACTED(Bug.in("log.compaction.BatchFilter", "filter/2", PlantedTransactionBugs.MarkerRemoved.class),
-            Trait.ofCompactedTransactions("replicas-differ")),
+            Trait.ofCompactedTransactions("wrong-compaction", "replicas-differ")),
     /** Compaction removes the newest committed record of a key if an aborted one has the same key. */
     REPLACED_BY_ABORTED(Bug.in("log.compaction.CleanedTransactions", "isDataDiscarded/1",
             PlantedClusterBugs.Never.class),
-            Trait.ofCompactedTransactions("lost-write", "int-poll-skip", "poll-skip", "replicas-differ")),
+            Trait.ofCompactedTransactions("wrong-compaction", "lost-write", "int-poll-skip", "poll-skip",
+                    "replicas-differ")),
     /** Compaction keeps aborted records, but not the index that hides them from consumers. */
     ABORTED_SHOWN(Bug.in("log.compaction.CleanedTransactions", "isDataDiscarded/1", PlantedBugs.Nothing.class),
-            Trait.ofCompactedTransactions("G1a", "lost-write", "int-poll-skip", "poll-skip", "replicas-differ")),
+            Trait.ofCompactedTransactions("wrong-compaction", "G1a", "lost-write", "int-poll-skip", "poll-skip",
+                    "replicas-differ")),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug(),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),
@@ -141,7 +144,7 @@ enum Mutant {
 
         /** The metadata logs of controllers differ, and the one that detects it stops. */
         private static Trait ofQuorum(FaultKind shownBy, int maxSeeds) {
-            return new Trait(shownBy, maxSeeds, "node-failed", "node-exit");
+            return new Trait(shownBy, maxSeeds, "node-failed", "node-exit", "vote-forgotten");
         }
     }
 

@@ -35,7 +35,8 @@ class MutantsAreListedTest {
             "^\\| `([\\w-]+)` \\| `([A-Z_]+)` \\| `([a-z-]+)` \\| `[\\w-]+`.* \\| [A-Z].* \\|$");
     private static final Pattern WITHOUT = Pattern.compile("^\\| `([\\w-]*[a-z][\\w-]*)` \\| ([A-Z]).* \\|$");
     private static final Pattern REPORTED =
-            Pattern.compile("(?:broken|aborted|new Violation)\\(\\s*(?:[^\",;?]+ \\? )?\"([a-z-]+)\"(?: : \"([a-z-]+)\")?");
+            Pattern.compile(
+                    "(?:broken|aborted|new Violation)\\(\\s*(?:[^\",;?]+ \\? )?\"([a-z-]+)\"(?: : \"([a-z-]+)\")?");
     private static final Pattern STORY = Pattern.compile("^\\| `([A-Z_]+)` \\| .* \\| `([a-z]+[A-Z][a-zA-Z]+)` \\|$");
 
     private static List<String> found(Pattern row) throws IOException {

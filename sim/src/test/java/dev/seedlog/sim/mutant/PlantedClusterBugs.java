@@ -213,4 +213,15 @@ final class PlantedClusterBugs {
             members = any;
         }
     }
+
+    /** The offset whose commit is awaited is 0. */
+    static final class NoCommitAwaited {
+        private NoCommitAwaited() {
+        }
+
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 0, readOnly = false) long commitOffset) {
+            commitOffset = 0;
+        }
+    }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ class CommittedLogTest {
     private final CommittedLog log = new CommittedLog();
 
     private static Entry record(int epoch, int hash, long key) {
-        return new Entry(epoch, hash, (int) key, Kind.PLAIN, -1);
+        return new Entry(epoch, hash, (int) key, Kind.PLAIN, -1, false);
     }
 
     /** A replica whose records were appended in these epochs, from an offset on. Even offsets share a key. */
@@ -35,7 +36,7 @@ class CommittedLogTest {
     /** The first committed record that a replica lacks, or null. */
     private static String missing(CommittedLog log, ReplicaLog replica, boolean compacted) {
         Deque<String> wrong = new ArrayDeque<>();
-        log.checkComplete(replica, compacted, (at, what) -> wrong.add(what));
+        log.checkComplete(replica, new CompactionRule(compacted, 0), (at, what) -> wrong.add(what));
         return wrong.peek();
     }
 
@@ -97,7 +98,7 @@ class CommittedLogTest {
         TreeMap<Long, Entry> records = new TreeMap<>();
         List<Kind> kinds = List.of(Kind.TRANSACTIONAL, Kind.COMMIT, Kind.TRANSACTIONAL, Kind.COMMIT, Kind.TRANSACTIONAL,
                 Kind.ABORT, Kind.TRANSACTIONAL);
-        kinds.forEach(kind -> records.put((long) records.size(), new Entry(1, 7, 0, kind, 9)));
+        kinds.forEach(kind -> records.put((long) records.size(), new Entry(1, 7, 0, kind, 9, false)));
         CommittedLog transactions = new CommittedLog();
         commit(transactions, new ReplicaLog(0, 7, records), 7, false);
         List<Long> removable = records.keySet().stream().filter(offset -> {
@@ -105,14 +106,28 @@ class CommittedLogTest {
             others.remove(offset);
             return missing(transactions, new ReplicaLog(0, 7, others), true) == null;
         }).toList();
-        assertEquals(List.of(0L, 4L, 6L), removable);
+        assertEquals(List.of(0L, 4L), removable);
+    }
+
+    @Test
+    void aTombstoneOrMarkerExpiresOnlyAfterItsTimeAndAfterTheRecordsThatNeedIt() {
+        TreeMap<Long,
+                Entry> records = new TreeMap<>(Map.of(0L, record(1, 7, 0), 1L, new Entry(1, 7, 0, Kind.PLAIN, -1, true),
+                        2L, new Entry(1, 7, 0, Kind.TRANSACTIONAL, 9, false), 3L,
+                        new Entry(1, 7, 0, Kind.ABORT, 9, false)));
+
+        assertEquals(Set.of(1L, 3L), new CompactionRule(true, 0).needed(records, Set.of()).keySet());
+        assertEquals(Map.of(), new CompactionRule(true, 4).needed(records, Set.of()));
+        assertEquals(Map.of(1L, "it deletes offset 0", 3L, "it decides offset 2"),
+                new CompactionRule(true, 4).needed(records, Set.of(0L, 2L)));
     }
 
     @Test
     void openTransactionsHoldBackTheLastStableOffsetDownToTheLogStart() {
         ReplicaLog replica = new ReplicaLog(0, 7, new TreeMap<>(Map.of(
-                3L, new Entry(2, 7, null, Kind.TRANSACTIONAL, 8), 4L, new Entry(2, 7, null, Kind.TRANSACTIONAL, 9),
-                5L, new Entry(2, 7, 0, Kind.ABORT, 8), 6L, new Entry(2, 7, 0, Kind.COMMIT, 9))));
+                3L, new Entry(2, 7, null, Kind.TRANSACTIONAL, 8, false), 4L,
+                new Entry(2, 7, null, Kind.TRANSACTIONAL, 9, false),
+                5L, new Entry(2, 7, 0, Kind.ABORT, 8, false), 6L, new Entry(2, 7, 0, Kind.COMMIT, 9, false))));
         commit(log, replica, 5, false);
         assertEquals(3, log.lastStableOffset(5));
         commit(log, replica, 6, false);

@@ -134,6 +134,25 @@ class DamagedCompactedLogsTest {
         ALL.forEach(id -> assertTrue(replica(id).setAsideBytes() <= 2L * replica(id).batchBytes(1)));
     }
 
+    /** Otherwise the key is back when that replica leads. */
+    @Test
+    void aTombstoneDoesNotExpireWhileAReplicaLacksIt() {
+        start("compact", ALL);
+        fillTo(10);
+        cluster.node(3).stop();
+        delete(keyOf(2));
+        for (int endOffset : List.of(20, 30, 40)) {
+            fillTo(endOffset);
+            letCleanersRun();
+        }
+        cluster.node(3).start().awaitServing();
+        assertHealed();
+
+        fillTo(50);
+        letCleanersRun();
+        assertFalse(cluster.node(1).server().log(new TopicPartition("prices", 0)).records().containsKey(10L));
+    }
+
     @Test
     void committedOffsetsSurviveThreeDamagedReplicas() {
         start("compact", ALL);

@@ -174,7 +174,8 @@ final class SimCommand implements Callable<Integer> {
         failures = new Failures(spec.commandLine(), duration == null || json ? null : saveFolder,
                 withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds));
         firstRun = new RunProgress(SwarmDraw.draw(choice.first()));
-        RunOptions options = new RunOptions(without(), null).observedBy(choice.single() ? firstRun : VirtualTimeLog::install);
+        RunOptions options =
+                new RunOptions(without(), null).observedBy(choice.single() ? firstRun : VirtualTimeLog::install);
         if (openFolder != null) {
             open = readOpenSeeds(openFolder);
         }

@@ -1,0 +1,78 @@
+package dev.seedlog.sim.cluster;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** Divides the bytes of one direction of a connection into frames. It only copies those that its receiver wants. */
+public final class FrameSplitter {
+
+    /** The API key, version and correlation id of a request. A response begins with its correlation id. */
+    public static final int HEAD_BYTES = 8;
+
+    /** Receives the frames, without their sizes. It may keep a frame, but not a head. */
+    public interface Receiver {
+        /** Whether to collect a frame, whose first {@link #HEAD_BYTES} are known, or all bytes of a shorter one. */
+        boolean wants(ByteBuffer head, int sizeBytes);
+
+        void onFrame(ByteBuffer frame);
+    }
+
+    private enum State {
+        SIZE, HEAD, WANTED, SKIPPED
+    }
+
+    private final Receiver receiver;
+    private byte[] part = new byte[HEAD_BYTES];
+    private State state = State.SIZE;
+    private int filledBytes;
+    private int neededBytes = Integer.BYTES;
+    private int sizeBytes;
+
+    public FrameSplitter(Receiver receiver) {
+        this.receiver = receiver;
+    }
+
+    /** Takes the next bytes. Everything behind a negative size is ignored. */
+    public void add(byte[] bytes) {
+        int at = 0;
+        while (sizeBytes >= 0 && (at < bytes.length || filledBytes == neededBytes)) {
+            int length = Math.min(bytes.length - at, neededBytes - filledBytes);
+            if (state != State.SKIPPED) {
+                if (part.length < filledBytes + length) {
+                    part = Arrays.copyOf(part, Math.max(2 * part.length, filledBytes + length));
+                }
+                System.arraycopy(bytes, at, part, filledBytes, length);
+            }
+            at += length;
+            filledBytes += length;
+            if (filledBytes == neededBytes) {
+                advance();
+            }
+        }
+    }
+
+    private void advance() {
+        switch (state) {
+            case SIZE -> {
+                sizeBytes = ByteBuffer.wrap(part).getInt();
+                begin(State.HEAD, Math.min(sizeBytes, HEAD_BYTES));
+            }
+            case HEAD -> {
+                state = receiver.wants(ByteBuffer.wrap(part, 0, filledBytes), sizeBytes) ? State.WANTED : State.SKIPPED;
+                neededBytes = sizeBytes;
+            }
+            case WANTED -> {
+                receiver.onFrame(ByteBuffer.wrap(part, 0, sizeBytes).slice());
+                part = new byte[HEAD_BYTES];
+                begin(State.SIZE, Integer.BYTES);
+            }
+            case SKIPPED -> begin(State.SIZE, Integer.BYTES);
+        }
+    }
+
+    private void begin(State next, int lengthBytes) {
+        state = next;
+        filledBytes = 0;
+        neededBytes = lengthBytes;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.simworld.SimWorld;
+
+/** The largest difference between the wall clocks of nodes so far. By so much a node may overestimate an age. */
+final class ClockSkew {
+
+    private final SimWorld world;
+    private final ServerCluster cluster;
+    private long minLeadMs = Long.MAX_VALUE;
+    private long maxLeadMs = Long.MIN_VALUE;
+
+    ClockSkew(SimWorld world, ServerCluster cluster) {
+        this.world = world;
+        this.cluster = cluster;
+    }
+
+    /** Reads all clocks. A drift is steady, so the times of changes and of questions are enough. */
+    void sample() {
+        for (ServerNode server : cluster.nodes()) {
+            long leadMs = server.node().clock().epochMillis() - Nanos.toMillis(world.nowNanos());
+            minLeadMs = Math.min(minLeadMs, leadMs);
+            maxLeadMs = Math.max(maxLeadMs, leadMs);
+        }
+    }
+
+    /** The latest virtual time, in milliseconds, that may seem so long ago to a node. */
+    long timeOfAge(long ageMs) {
+        sample();
+        return Nanos.toMillis(world.nowNanos()) + maxLeadMs - minLeadMs - ageMs;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.env.event.Event;
+import dev.seedlog.raft.QuorumStateFile;
+import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.simworld.IoObserver;
+import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.wire.Api;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Passes the messages and the renamed files of nodes to the watches of promises, votes and snapshots. */
+final class DecisionWatches implements IoObserver {
+
+    private final ServerCluster cluster;
+    private final MetadataReplay replay;
+    private final PromiseWatch promises;
+    private final VoteWatch votes;
+    private final SnapshotWatch snapshots;
+    private final Deque<Runnable> due = new ArrayDeque<>();
+
+    DecisionWatches(SimWorld world, ServerCluster cluster, Recorder recorder) {
+        this.cluster = cluster;
+        replay = new MetadataReplay(world::nowNanos);
+        promises = new PromiseWatch(cluster, replay, recorder);
+        votes = new VoteWatch(recorder);
+        snapshots = new SnapshotWatch(replay, recorder);
+        Set<Api> apis = EnumSet.of(Api.VOTE);
+        apis.addAll(CoordinatorPromises.APIS);
+        apis.addAll(ControllerPromises.APIS);
+        cluster.metadata().observe(replay);
+        world.observeIo(new WireTap(world, apis, this::onSent));
+        world.observeIo(this);
+    }
+
+    private void onSent(Exchange sent) {
+        cluster.named(sent.sender()).ifPresent(server -> {
+            promises.onSent(sent);
+            votes.onSent(server, sent);
+        });
+    }
+
+    /** A record of a coordinator is committed. */
+    void onCommitted(Event record) {
+        promises.onCommitted(record);
+    }
+
+    /** A fault has changed or removed a file or a directory. */
+    void onFault(String node, String path) {
+        cluster.named(node).ifPresent(server -> votes.onFault(server, path));
+    }
+
+    /** Some or all nodes get another metadata log. */
+    void beforeAnotherHistory() {
+        replay.abandon();
+        votes.forget();
+    }
+
+    @Override
+    public void onReplace(String node, String path) {
+        if (path.endsWith(QuorumStateFile.NAME)) {
+            cluster.named(node).ifPresent(server -> due.add(() -> votes.onReplaced(server, path)));
+        } else if (path.endsWith(SnapshotId.SUFFIX)) {
+            cluster.named(node).ifPresent(server -> due.add(() -> snapshots.onRenamed(server, path)));
+        }
+    }
+
+    @Override
+    public void afterEvent() {
+        while (!due.isEmpty()) {
+            due.remove().run();
+        }
+    }
+}
