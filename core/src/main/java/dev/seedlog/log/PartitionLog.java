@@ -379,8 +379,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Sets whether all replicas are in sync. Otherwise no tombstone or transaction marker expires. A replica that missed
-     * it would keep a deleted key, or take aborted records for part of a later transaction.
+     * Sets whether all replicas are in sync. Otherwise no tombstone or transaction marker expires. A replica that
+     * missed it would keep a deleted key, or take aborted records for part of a later transaction.
      */
     public void setFullyReplicated(boolean areAllInSync) {
         log.isFullyReplicated = areAllInSync;

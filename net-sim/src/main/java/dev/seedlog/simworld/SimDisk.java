@@ -326,7 +326,10 @@ public final class SimDisk {
         return new byte[0];
     }
 
-    /** The content of a file that is replaced by renames, if a power failure undoes all that it may; empty if it is gone. */
+    /**
+     * The content of a file that is replaced by renames, if a power failure undoes all that it may; empty if it is
+     * gone.
+     */
     public byte[] flushedContent(String path) {
         Inode at = root;
         for (String name : names(path)) {

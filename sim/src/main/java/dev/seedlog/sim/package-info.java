@@ -7,8 +7,8 @@
  * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, fault, oracle}, then {@code
  * dev.seedlog.testkit}, then {@code run, replay, page}.
  *
- * <p>{@code testkit.SimulatedCluster} is the one driver: seeds, properties, scenarios and tests run on it, with the same
- * oracle, timeline and verdict. {@code scenario} adds the verbs of stories to it.
+ * <p>{@code testkit.SimulatedCluster} is the one driver: seeds, properties, scenarios and tests run on it, with the
+ * same oracle, timeline and verdict. {@code scenario} adds the verbs of stories to it.
  */
 @NullMarked
 package dev.seedlog.sim;

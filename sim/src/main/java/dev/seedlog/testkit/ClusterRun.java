@@ -65,7 +65,7 @@ final class ClusterRun {
 
     private void onEvent(String node, Event event) {
         oracle.onEvent(node, event);
-        // The timeline has these from the committed metadata, even if the active controller dies before it reports them.
+        // The timeline takes these from the committed metadata, because a controller may die before it reports them.
         if (!(event instanceof MetadataChange.OfBroker || event instanceof MetadataChange.OfPartition)) {
             add(node, event);
         }

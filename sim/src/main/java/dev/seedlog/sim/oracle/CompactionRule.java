@@ -8,9 +8,9 @@ import java.util.NavigableMap;
 import java.util.Set;
 
 /**
- * The records that compaction may remove from a log: aborted ones, those without a key, and those that a later committed
- * record of their key replaces. A tombstone or a marker may expire after {@code delete.retention.ms}, if the replica has
- * no record any more that it deletes or decides.
+ * The records that compaction may remove from a log: aborted ones, those without a key, and those that a later
+ * committed record of their key replaces. A tombstone or a marker may expire after {@code delete.retention.ms}, if the
+ * replica has no record any more that it deletes or decides.
  *
  * @param isCompacted whether the log was ever compacted; otherwise it must have all records
  * @param expiredBelow the offset below which {@code delete.retention.ms} may be over

@@ -9,7 +9,6 @@ import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.record.RecordReader;
@@ -32,7 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +52,7 @@ public final class ReplicaWatch implements LogObserver {
     private final MarkerCheck markers = new MarkerCheck();
     private final Map<Map.Entry<Uuid, TopicPartition>, CommittedLog> logs = new HashMap<>();
     private final Map<Replica, Change> changes = new HashMap<>();
-    /** The configurations so far, the newest first. A broker may still use an earlier one. */
-    private final List<ConfigsImage> configs = new ArrayList<>(List.of(ConfigsImage.EMPTY));
+    private final RetentionHistory retentions;
     private final Set<Leader> leaders = new HashSet<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
@@ -92,12 +89,8 @@ public final class ReplicaWatch implements LogObserver {
         this.skew = new ClockSkew(world, cluster);
         world.probes().observeLogs(this);
         recorder.observeReads(this::read);
-        cluster.metadata().whenNewer((before, after) -> {
-            if (before.configs() != after.configs()) {
-                configs.add(0, after.configs());
-            }
-            ChangedPartition.forEach(before, after, this::findJoiners);
-        });
+        retentions = new RetentionHistory(cluster.metadata());
+        cluster.metadata().whenNewer((before, after) -> ChangedPartition.forEach(before, after, this::findJoiners));
     }
 
     /** Adds an observer. */
@@ -133,7 +126,7 @@ public final class ReplicaWatch implements LogObserver {
     /** The rule by the most lenient settings that any broker has had, because replicas copy compacted logs. */
     CompactionRule ruleOf(Uuid topicId, TopicPartition partition) {
         return cluster.nodes().stream().filter(ServerNode::isBroker)
-                .flatMap(server -> retentions(partition, server.node()))
+                .flatMap(server -> retentions.of(partition.topic(), server))
                 .filter(RetentionCheck::compacts).map(RetentionCheck::deleteRetentionMs).min(Long::compare)
                 .map(ms -> new CompactionRule(true, log(topicId, partition).highWatermarkAt(skew.timeOfAge(ms))))
                 .orElse(CompactionRule.NONE);
@@ -162,12 +155,6 @@ public final class ReplicaWatch implements LogObserver {
         long startOffset = moved.log().startOffset();
         CommittedLog.of(source, startOffset, Long.MAX_VALUE).checkComplete(copy, rule, wrong.apply("copy"));
         CommittedLog.of(copy, startOffset, Long.MAX_VALUE).checkComplete(source, rule, wrong.apply("former log"));
-    }
-
-    /** All retention settings that a replica has had. */
-    private Stream<RetentionCheck> retentions(TopicPartition partition, SimNode node) {
-        ServerNode server = cluster.on(node).orElseThrow();
-        return configs.stream().map(each -> RetentionCheck.of(each, partition.topic(), server)).distinct();
     }
 
     @Override
@@ -202,7 +189,7 @@ public final class ReplicaWatch implements LogObserver {
         CommittedLog log = log(topicId, partition);
         if (!deletableTopics.contains(partition.topic())
                 && logStartOffset > Math.max(log.startOffset, recorder.deletedBefore(partition, topicId))) {
-            List<String> violations = retentions(partition, node)
+            List<String> violations = retentions.of(partition.topic(), cluster.on(node).orElseThrow())
                     .map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
                     .toList();
             if (!violations.contains(null)) {

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Checks each snapshot that a node has written or fetched: it equals the replay of the committed log up to its offset. */
+/**
+ * Checks each snapshot that a node has written or fetched: it equals the replay of the committed log up to its offset.
+ */
 record SnapshotWatch(MetadataReplay replay, Recorder recorder) {
 
     /** Checks a file that has just got its name, if it is a snapshot. */

@@ -9,6 +9,9 @@ import dev.seedlog.sim.draw.SwarmDraw;
 
 /** Bugs that only one check finds, at least in some runs. */
 enum CheckBug {
+    /** Compaction removes tombstones before delete.retention.ms is over. */
+    TOMBSTONES_GONE_EARLY("wrong-compaction", VerdictOfSeed.NONE,
+            Mutant.TOMBSTONES_REMOVED.bug()),
     /** A coordinator sends markers before their outcome is committed. */
     MARKERS_BEFORE_THE_COMMIT("uncommitted-promise", VerdictOfSeed.NONE,
             Bug.in("machine.CommitQueue", "whenCommitted/2", PlantedClusterBugs.NoCommitAwaited.class)),
@@ -60,9 +63,6 @@ enum CheckBug {
     /** A topic configuration is acknowledged but not applied. */
     SETTING_FORGOTTEN("nonlinearizable", VerdictOfSeed.NONE,
             Bug.in("controller.AlterConfigsHandler", "withClearedElr/0", PlantedBugs.NoneOfThem.class)),
-    /** A member resumes one record after the committed offset. */
-    COMMIT_ONE_MORE("uncommitted-offset", VerdictOfSeed.NONE,
-            Bug.in("group.offsets.CommittedOffset", "offset/0", PlantedBugs.OneMore.class)),
     /** The former log of a replica that has moved to another log directory is not deleted. */
     FORMER_LOG_KEPT("replica-twice", VerdictOfSeed.NONE,
             Bug.in("replica.DirectoryMove", "deleteFormerFiles/0", PlantedBugs.Nothing.class)),

@@ -7,12 +7,12 @@ import java.util.Set;
 
 /** Bugs for the checks that always fail together with another one. */
 enum SharedCheckBug {
+    /** A member resumes one record after the committed offset. */
+    COMMIT_ONE_MORE("uncommitted-offset", VerdictOfSeed.NONE,
+            Bug.in("group.offsets.CommittedOffset", "offset/0", PlantedBugs.OneMore.class)),
     /** The copy of a log lacks some batches. */
     COPY_INCOMPLETE("wrong-copy", VerdictOfSeed.NONE,
             Mutant.COPY_LACKS_BATCHES.bug()),
-    /** Compaction removes tombstones before delete.retention.ms is over. */
-    TOMBSTONES_GONE_EARLY("wrong-compaction", VerdictOfSeed.NONE,
-            Mutant.TOMBSTONES_REMOVED.bug()),
     /** Inactive segments are not flushed. */
     SEALED_NOT_FLUSHED("unseen", VerdictOfSeed.ALL,
             Bug.in("log.FlushTracker", "onSealed/1", PlantedBugs.Nothing.class)),
