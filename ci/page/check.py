@@ -41,7 +41,12 @@ class PageTest(unittest.TestCase):
 
     def tearDown(self):
         self.screenshot('')
+        self.assert_no_labels_overlap()
         self.assertEqual([], self.browser.get_log('browser'))
+
+    def assert_no_labels_overlap(self):
+        self.assertEqual([], self.chart('''chart.labels.filter(a => chart.labels.some(b =>
+            a !== b && a.x0 < b.x1 && b.x0 < a.x1 && Math.abs(a.y - b.y) < 11)).map(label => label.text)'''))
 
     def screenshot(self, suffix):
         self.browser.save_screenshot(str(SCREENSHOTS / f'{self._testMethodName}{suffix}.png'))
@@ -93,8 +98,10 @@ class PageTest(unittest.TestCase):
     def test_simulated_run(self):
         self.open(0, 'sim', '--seed', '2')
         self.screenshot('-whole')
+        self.assert_no_labels_overlap()
         send = self.chart('''chart.view.marks.find(mark => mark.label.startsWith('send') && mark.status === 'ok'
             && chart.view.messages.some(each => each.to === mark.lane && each.label === 'Produce response'))''')
+        self.assertRegex(send['label'], r'^send: .*values? \d+:\d+')
         partition = send['subjects'][0]
         counts = [self.text('#count')]
         for name, value in (('partition', partition.split()[1]), ('client', send['lane'])):
@@ -102,7 +109,7 @@ class PageTest(unittest.TestCase):
             counts.append(self.text('#count'))
         self.assertEqual(3, len(set(counts)))
         self.assertEqual([send['lane']], self.chart("chart.view.lanes.filter(l => l.type === 'client').map(l => l.name)"))
-        self.assertRegex(self.text('#replicas'), r'(?s)ISR \[.*start \d+ · high watermark \d+ · end [1-9]')
+        self.assertRegex(self.text('#replicas'), r'(?s)ISR \[.*start \d+ · high watermark \d+ · end [1-9].*\d segment')
 
         self.click_mark("mark.kind === 'operation' && mark.status === 'ok'")
         self.assertIn(':f :send', self.text('#detail'))
@@ -121,21 +128,30 @@ class PageTest(unittest.TestCase):
                               entry(3, 'invoke', 'cas', '[2 3]'), operation(0, 'read', 1), entry(1, 'ok', 'write', 2),
                               entry(3, 'ok', 'cas', '[2 3]'), operation(2, 'read', 3)])
         self.assertIn('process 0 read 1 after process 2 had read 2', self.text('#violations'))
-        self.assertEqual(['1', 'process 0: write 1', '1', '2', 'process 1: write 2', '2', '3', 'process 2: read 2', '2',
-                          '✕', 'process 0: read 1', 'impossible'], self.texts('.steps button span'))
-        self.assertIn('process 0: read 1', self.texts('.order .evidence'))
-        self.assertEqual(['process 3: cas [2 3]'], self.texts('.order .concurrent'))
+        self.assertEqual(['1', 'process 0 write: value 1', '1', '2', 'process 1 write: value 2', '2',
+                          '3', 'process 2 read: value 2', '2',
+                          '✕', 'process 0 read: value 1', 'impossible'], self.texts('.steps button span'))
+        self.assertIn('process 0 read: value 1', self.texts('.order .evidence'))
+        self.assertEqual(['process 3 cas: value 2 -> 3'], self.texts('.order .concurrent'))
         self.assertTrue(self.chart('''chart.violation.order.steps.every(({mark, time}, i, all) =>
             mark.begin < time && time < mark.end && (!i || all[i - 1].time < time))'''))
+
+    def test_opens_on_the_violation(self):
+        self.open_history(1, [*(operation(0, 'write', i, ', :client "writer"') for i in range(100)),
+                              operation(1, 'read', 98, ', :client "reader"')])
+        self.assertIn('reader read 98 after writer had written 99', self.text('#violations'))
+        self.assertEqual(['writer', 'reader'], self.chart('chart.view.lanes.map(lane => lane.name)'))
+        self.assertTrue(self.chart('chart.span < chart.model.end / 10'))
+        self.assertEqual(3, self.chart('chart.hits.filter(hit => hit.mark.isEvidence).length'))
 
     def test_keyboard(self):
         self.open_history(0, [operation(0, 'write', 1), operation(1, 'read', 1), operation(0, 'write', 2)])
         self.press(Keys.DOWN, Keys.LEFT)
-        self.assertEqual('write 2', self.text('#detail h3'))
+        self.assertEqual('write: value 2', self.text('#detail h3'))
         self.press(Keys.LEFT)
-        self.assertEqual('write 1', self.text('#detail h3'))
+        self.assertEqual('write: value 1', self.text('#detail h3'))
         self.press(Keys.DOWN, Keys.RIGHT)
-        self.assertEqual('read 1', self.text('#detail h3'))
+        self.assertEqual('read: value 1', self.text('#detail h3'))
         span = self.chart('chart.span')
         self.press('+')
         self.assertAlmostEqual(span / 2, self.chart('chart.span'))
@@ -165,8 +181,8 @@ class PageTest(unittest.TestCase):
         self.open_history(1, (operation(i % 10, 'read', 0) if i == stale else operation(i % 10, 'write', i)
                               for i in range(1_000_000)))
         self.assertIn('Of 1,000,000 operation events, the page has the 250,000', self.text('#notes'))
-        self.assertIn('process 0: write 0', self.texts('.order .evidence'))
-        self.assertIn('process 0: read 0', self.texts('.order .evidence'))
+        self.assertIn('process 0 write: value 0', self.texts('.order .evidence'))
+        self.assertIn('process 0 read: value 0', self.texts('.order .evidence'))
         # The work of a frame is bounded by the pixels, and not by the events.
         self.assertLess(self.chart('chart.hits.length'), 20_000)
         frames_ms = sorted(self.chart('(t => (chart.draw(), performance.now() - t))(performance.now())') for _ in range(9))

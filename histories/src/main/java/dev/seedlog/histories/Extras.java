@@ -16,6 +16,8 @@ public final class Extras {
 
     /** The reason why an operation failed or has an unknown outcome. */
     public static final String ERROR = "error";
+    /** The name of the client that runs the operation, or that has the session of a producer profile. */
+    public static final String CLIENT = "client";
     /** The producer session, which orders its records. Without it, the process is the session. */
     public static final String PRODUCER = "producer";
     /** The number of attempts of a send, if there was more than one. */

@@ -29,6 +29,11 @@ public record Op(long index, long timeNanos, int process, OpType type, F f, OpVa
         }
     }
 
+    /** The name of the client, or else {@code process 3}. */
+    public String client() {
+        return extras.get(Extras.CLIENT) instanceof String name ? name : "process " + process;
+    }
+
     /** Whether this is an entry of the nemesis. */
     public boolean isNemesis() {
         return process == NEMESIS;

@@ -27,10 +27,12 @@ import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimFailure;
+import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,7 @@ final class ClusterRun {
         world.observe(this::onEvent);
         FaultBudget budget = new FaultBudget(servers, plan);
         oracle = new ClusterOracle(world, servers, budget, plan, this::add);
+        oracle.recorder().withClientNames(() -> Optional.ofNullable(world.running()).map(SimNode::name));
         nemesis = new Nemesis(world, servers, clients, plan, budget, oracle.recorder(), totals);
     }
 

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * An operation on a register that took effect, or may have.
  *
- * @param process the number of its client process
+ * @param client the name of its client
  * @param kind the kind of operation
  * @param read the expected value of a read or compare-and-set
  * @param written the value after the operation
  * @param invokedAt the index of its invocation
  * @param returnedAt the index of its completion, or {@link #NEVER} if its outcome is unknown
  */
-record Access(int process, Kind kind, long read, long written, long invokedAt, long returnedAt) {
+record Access(String client, Kind kind, long read, long written, long invokedAt, long returnedAt) {
 
     /** The kind of an operation. */
     enum Kind {
@@ -38,7 +38,7 @@ record Access(int process, Kind kind, long read, long written, long invokedAt, l
             if (each.returnedAt < index) {
                 prefix.add(each);
             } else if (each.invokedAt < index && each.writes()) {
-                prefix.add(new Access(each.process, each.kind, each.read, each.written, each.invokedAt, NEVER));
+                prefix.add(new Access(each.client, each.kind, each.read, each.written, each.invokedAt, NEVER));
             }
         }
         return prefix;

@@ -29,7 +29,7 @@ record Counterexample(List<Access> accesses, Access impossible, List<Access> ord
      */
     Violation violation(String register) {
         List<Access> evidence = new ArrayList<>(List.of(impossible));
-        String what = (register.isEmpty() ? "" : "register " + register + ": ") + "process " + impossible.process()
+        String what = (register.isEmpty() ? "" : "register " + register + ": ") + impossible.client()
                 + " " + action(impossible) + explain(evidence);
         List<Long> entries = evidence.stream().flatMap(access -> Stream.of(access.invokedAt(), access.returnedAt()))
                 .filter(index -> index <= impossible.returnedAt()).toList();
@@ -63,7 +63,7 @@ record Counterexample(List<Access> accesses, Access impossible, List<Access> ord
         }
         Access witness = order.get(predecessor);
         evidence.add(witness);
-        return " after process " + witness.process() + " had " + action(witness);
+        return " after " + witness.client() + " had " + action(witness);
     }
 
     /** The first completion that shows the expected value since its last write; else a write outside of the order. */

@@ -92,14 +92,14 @@ public final class RegisterChecker implements OpSink {
     private static @Nullable Access access(Op op, long invokedAt, long returnedAt) {
         if (op.f().equals(F.READ)) {
             return op.value() instanceof OpValue.Num num
-                    ? new Access(op.process(), Access.Kind.READ, num.value(), num.value(), invokedAt, returnedAt)
-                    : new Access(op.process(), Access.Kind.READ_NOTHING, 0, 0, invokedAt, returnedAt);
+                    ? new Access(op.client(), Access.Kind.READ, num.value(), num.value(), invokedAt, returnedAt)
+                    : new Access(op.client(), Access.Kind.READ_NOTHING, 0, 0, invokedAt, returnedAt);
         }
         if (op.f().equals(F.WRITE) && op.value() instanceof OpValue.Num num) {
-            return new Access(op.process(), Access.Kind.WRITE, 0, num.value(), invokedAt, returnedAt);
+            return new Access(op.client(), Access.Kind.WRITE, 0, num.value(), invokedAt, returnedAt);
         }
         if (op.f().equals(F.CAS) && op.value() instanceof OpValue.Cas cas) {
-            return new Access(op.process(), Access.Kind.CAS, cas.expected(), cas.next(), invokedAt, returnedAt);
+            return new Access(op.client(), Access.Kind.CAS, cas.expected(), cas.next(), invokedAt, returnedAt);
         }
         return null;
     }
@@ -108,7 +108,7 @@ public final class RegisterChecker implements OpSink {
     public Result finish() {
         for (Op invoked : open.values()) {
             complete(invoked, new Op(invoked.index(), invoked.timeNanos(), invoked.process(), OpType.INFO, invoked.f(),
-                    invoked.value(), Extras.NONE));
+                    invoked.value(), invoked.extras()));
         }
         open.clear();
         List<String> undecided = new ArrayList<>();

@@ -134,9 +134,9 @@ class RegisterCheckerTest {
     void abandonsALongSearch() {
         List<Access> accesses = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
-            accesses.add(new Access(0, Access.Kind.WRITE, 0, i % 7, i, 1000 + i));
+            accesses.add(new Access("a", Access.Kind.WRITE, 0, i % 7, i, 1000 + i));
         }
-        accesses.add(new Access(0, Access.Kind.READ, 99, 99, 500, 2000));
+        accesses.add(new Access("a", Access.Kind.READ, 99, 99, 500, 2000));
         assertEquals(LinearizationSearch.Result.GIVEN_UP, new LinearizationSearch(accesses, 1000).judge());
     }
 
@@ -191,10 +191,10 @@ class RegisterCheckerTest {
             long read = random.nextInt(unique ? count : 3);
             boolean certain = random.nextInt(4) > 0;
             accesses.add(switch (random.nextInt(certain ? 8 : 5)) {
-                case 0, 1 -> new Access(0, Access.Kind.WRITE, 0, written, begin, certain ? end : Access.NEVER);
-                case 2, 3, 4 -> new Access(0, Access.Kind.CAS, read, written, begin, certain ? end : Access.NEVER);
-                case 5 -> new Access(0, Access.Kind.READ_NOTHING, 0, 0, begin, end);
-                default -> new Access(0, Access.Kind.READ, read, read, begin, end);
+                case 0, 1 -> new Access("a", Access.Kind.WRITE, 0, written, begin, certain ? end : Access.NEVER);
+                case 2, 3, 4 -> new Access("a", Access.Kind.CAS, read, written, begin, certain ? end : Access.NEVER);
+                case 5 -> new Access("a", Access.Kind.READ_NOTHING, 0, 0, begin, end);
+                default -> new Access("a", Access.Kind.READ, read, read, begin, end);
             });
         }
         return accesses;

@@ -41,7 +41,7 @@ final class MarkerCheck {
 
     private record Marker(short producerEpoch, boolean isCommit) {
         String describe(Writer writer) {
-            return (isCommit ? "commit" : "abort") + " marker of producer " + writer.producerId + ", epoch "
+            return (isCommit ? "commit" : "abort") + " marker of producer id " + writer.producerId + ", epoch "
                     + producerEpoch;
         }
     }

@@ -21,7 +21,7 @@ final class Mark {
         MESSAGE(100_000),
         /** The flush of a file. */
         FLUSH(50_000),
-        /** A log line, or a change of the metadata. */
+        /** An event of a node, or a change of the metadata. */
         LOG(50_000),
         /** A fault. */
         FAULT(50_000),
@@ -29,7 +29,7 @@ final class Mark {
         OUTAGE(50_000),
         /** A replica's role, or a partition's leader and ISR. */
         ROLE(50_000),
-        /** The offsets and epochs of a replica's log, from this time on. */
+        /** The offsets, epochs, segments and holes of a replica's log, from this time on. */
         REPLICA(250_000);
 
         private final int maxCount;

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.page;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -14,13 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a decoded message, and finds the partitions and groups that it names. */
+/** Describes a decoded message, and finds the partitions, groups and transactional ids that it names. */
 final class MessageText {
 
-    /** The names that the APIs have for topics, partitions and groups. */
+    /** The names that the APIs have for topics, partitions, transactional ids and groups. */
     private static final Pattern FIELD = Pattern.compile("[( ](?:(?<topic>name|topic|topicName|topicId)"
-            + "|(?<partition>index|partition|partitionIndex|partitionIndexes|partitions)|groupId)"
-            + "=(?<value>\\[[\\d, ]+]|[^,()\\[\\s]+)");
+            + "|(?<partition>index|partition|partitionIndex|partitionIndexes|partitions)"
+            + "|(?<transaction>transactionalId|v3AndBelowTransactionalId)|groupId)=(?<value>\\[[\\d, ]+]|[^,()\\[\\s]+)");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
     private static final int MAX_BATCHES = 10;
 
@@ -44,6 +45,8 @@ final class MessageText {
             if (field.group("topic") != null) {
                 boolean isAbsent = value.equals("null") || value.equals(Uuid.ZERO.toString());
                 topic = isAbsent ? topic : topics.get(value);
+            } else if (field.group("transaction") != null) {
+                addTransaction(value, mark);
             } else if (field.group("partition") == null) {
                 mark.about(Mark.group(value));
             } else if (topic != null) {
@@ -52,12 +55,22 @@ final class MessageText {
                 }
             }
         }
+        describeBatches(message, mark);
+    }
+
+    private static void describeBatches(WireMessage message, Mark mark) {
         if (message instanceof ProduceRequest produce) {
             produce.topicData().forEach(each -> each.partitionData()
                     .forEach(partition -> describe(partition.index(), partition.records(), mark)));
         } else if (message instanceof FetchResponse fetch) {
             fetch.responses().forEach(each -> each.partitions()
                     .forEach(partition -> describe(partition.partitionIndex(), partition.records(), mark)));
+        }
+    }
+
+    private static void addTransaction(String id, Mark mark) {
+        if (!id.equals("null")) {
+            mark.about(Subject.transaction(id).toString());
         }
     }
 

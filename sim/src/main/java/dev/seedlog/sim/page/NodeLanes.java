@@ -7,6 +7,7 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataChange;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.report.Timeline;
 import dev.seedlog.simworld.MachineEvent;
@@ -43,10 +44,23 @@ public final class NodeLanes {
             addOfMachine(timed.nanos(), timed.node(), event, timed.text());
         } else if (page.hasNode(timed.node()) || timed.node().equals(Timeline.METADATA)) {
             Mark mark = page.add(new Mark(Mark.Kind.LOG, timed.node(), timed.nanos(), timed.textWithSubject()));
-            if (!timed.subject().name().isEmpty()) {
+            if (!timed.subject().equals(Subject.THIS_NODE)) {
                 mark.about(timed.subject().toString());
             }
+            addSubjects(timed.event(), mark);
             changeRole(timed);
+        }
+    }
+
+    /** A step of a transaction also concerns its producer epoch and its partitions. */
+    private static void addSubjects(Event event, Mark mark) {
+        if (event instanceof RecordEvent.OfTransaction step) {
+            mark.about(step.producer().toString());
+        }
+        if (event instanceof RecordEvent.Marker marker) {
+            mark.about(Subject.of(marker.partition()).toString());
+        } else if (event instanceof RecordEvent.Transition transition) {
+            transition.partitions().forEach(partition -> mark.about(Subject.of(partition).toString()));
         }
     }
 

@@ -1,15 +1,15 @@
 package dev.seedlog.sim.page;
 
 import dev.seedlog.histories.Extras;
-import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.edn.HistoryWriter;
+import dev.seedlog.sim.report.Calls;
+import dev.seedlog.sim.report.HistoryNames;
 import dev.seedlog.sim.report.RecordedTimeline;
-import dev.seedlog.sim.workload.history.Recorder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -17,8 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +26,12 @@ public final class OperationLanes implements OpSink {
     private static final String FAULTS = "faults";
     private static final String START = "start-";
     private static final String STOP = "stop-";
-    private static final Pattern VALUE = Pattern.compile(":value (.*?), :index ");
-    private static final int MAX_LABEL_CHARACTERS = 60;
 
     private final Page page;
     private final Set<String> evidence = new HashSet<>();
     private final Set<Long> orderedInvocations = new HashSet<>();
-    private final Map<Integer, String> partitions = new HashMap<>();
+    private final HistoryNames names = new HistoryNames();
+    private final Calls calls = new Calls(names);
     private final Map<Integer, Mark> openOperations = new HashMap<>();
     private final Map<String, Deque<Mark>> openFaults = new HashMap<>();
 
@@ -46,18 +43,12 @@ public final class OperationLanes implements OpSink {
                 .forEach(order -> order.lastSteps().forEach(step -> orderedInvocations.add(step.invocation())));
     }
 
-    /** Adds an entry to the lane of its process. A process that continues a crashed one of ours shares its lane. */
+    /** Adds an entry to the lane of its client. */
     @Override
     public void accept(Op op) {
-        add(op, null);
-    }
-
-    /** Adds an entry to the lane of a client, if that is known. */
-    void add(Op op, @Nullable String client) {
-        if (op.value() instanceof KeyProfile profile) {
-            partitions.put(profile.key(), profile.topicPartition());
-        } else if (!op.isNemesis()) {
-            addOperation(op, client == null ? "process " + op.process() % Recorder.MAX_LANES : client);
+        names.accept(op);
+        if (!op.isNemesis()) {
+            addOperation(op, HistoryNames.clientOf(op));
         } else if (RecordedTimeline.isFault(op)) {
             addFault(op);
         }
@@ -74,7 +65,7 @@ public final class OperationLanes implements OpSink {
             mark.until(op.timeNanos()).status(op.type().word());
         }
         String text = HistoryWriter.text(op).strip();
-        mark.label(op.f() + value(text)).addDetail(text);
+        mark.label(calls.label(op)).addDetail(text);
         addSubjects(op, mark);
         if (evidence.contains(text) || orderedInvocations.contains(op.index())) {
             page.keep(mark);
@@ -92,20 +83,10 @@ public final class OperationLanes implements OpSink {
         }
         String kind = name.startsWith(START) ? name.substring(START.length()) : name;
         Mark mark = page.add(new Mark(Mark.Kind.FAULT, page.hasNode(target) ? target : FAULTS, op.timeNanos(),
-                kind + value(text)).addDetail(text));
+                calls.label(op).substring(name.length() - kind.length())).addDetail(text));
         if (name.startsWith(START)) {
             openFaults.computeIfAbsent(kind + target, unseen -> new ArrayDeque<>()).add(mark.until(Mark.OPEN));
         }
-    }
-
-    /** The beginning of an entry's value, after a blank. */
-    private static String value(String entry) {
-        Matcher value = VALUE.matcher(entry);
-        if (!value.find() || value.group(1).equals("nil") && !entry.contains(":f :read")) {
-            return "";
-        }
-        String text = value.group(1).replaceAll("^\\[\\[:(?:send|poll) ?(.*)]]$", "$1").replace("] [:send", ",");
-        return " " + (text.length() <= MAX_LABEL_CHARACTERS ? text : text.substring(0, MAX_LABEL_CHARACTERS) + "...");
     }
 
     private void addSubjects(Op op, Mark mark) {
@@ -144,6 +125,6 @@ public final class OperationLanes implements OpSink {
     }
 
     private String partition(int key) {
-        return Mark.partition(partitions.getOrDefault(key, "key " + key));
+        return Mark.partition(names.partition(key));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
@@ -38,6 +39,7 @@ public final class Page {
     private static final int MARKS_PER_LINE = 1000;
 
     private final JsonObject head = new JsonObject();
+    private final JsonObject coordinatorPartitions = new JsonObject();
     private final List<Violation> violations;
     private final long focusNanos;
     private final Map<String, String> nodes = new LinkedHashMap<>();
@@ -69,6 +71,11 @@ public final class Page {
 
     boolean hasNode(String name) {
         return nodes.containsKey(name);
+    }
+
+    /** Declares the partition that stores a group or a transactional id. */
+    void addCoordinatorPartition(Subject subject, Subject partition) {
+        coordinatorPartitions.put(subject.toString(), partition.toString());
     }
 
     /** Adds a sentence that the reader must know. */
@@ -117,6 +124,7 @@ public final class Page {
             }
         });
         head.put("notes", allNotes).put("violations", violations.stream().map(Page::json).toList())
+                .put("coordinatorPartitions", coordinatorPartitions)
                 .put("nodes", nodes.entrySet().stream().map(node -> List.of(node.getKey(), node.getValue())).toList());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Writer out = new OutputStreamWriter(new GZIPOutputStream(bytes), UTF_8)) {

@@ -2,13 +2,11 @@ package dev.seedlog.sim.page;
 
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.record.BatchCursor;
-import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.simworld.SimDisk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Follows the log of one replica on its simulated disk. After an append, it only reads the new bytes. */
 final class ReplicaTrack {
@@ -19,12 +17,10 @@ final class ReplicaTrack {
     private final String partition;
     private final SimDisk disk;
     private final Map<String, Integer> readBytes = new HashMap<>();
-    /** The leader epochs by their first offset. */
-    private final TreeMap<Long, Integer> epochs = new TreeMap<>();
+    private LogLayout layout = new LogLayout();
     private String directory = "";
     private long startOffset;
     private long highWatermark = UNKNOWN;
-    private long endOffset;
     private List<Object> shown = List.of();
 
     ReplicaTrack(String node, String partition, SimDisk disk) {
@@ -44,8 +40,7 @@ final class ReplicaTrack {
     /** Notes that bytes which were read before may have changed. */
     void invalidate() {
         readBytes.clear();
-        epochs.clear();
-        endOffset = 0;
+        layout = new LogLayout();
     }
 
     void setHighWatermark(long offset) {
@@ -67,11 +62,12 @@ final class ReplicaTrack {
         if (disk.isDirectory(directory)) {
             List<String> segments = ReplicaLog.segments(disk, directory);
             segments.forEach(this::read);
-            startOffset = Math.min(startOffset, endOffset);
-            highWatermark = Math.min(highWatermark, endOffset);
-            long firstOffset = segments.isEmpty() ? 0 : LogFileNames.offsetOf(segments.get(0));
-            state = List.of(Math.max(startOffset, firstOffset), highWatermark, endOffset,
-                    epochs.entrySet().stream().map(each -> List.<Object>of(each.getValue(), each.getKey())).toList());
+            startOffset = Math.min(startOffset, layout.endOffset());
+            highWatermark = Math.min(highWatermark, layout.endOffset());
+            List<Long> baseOffsets = segments.stream().map(LogFileNames::offsetOf).toList();
+            long firstOffset = Math.max(startOffset, baseOffsets.isEmpty() ? 0 : baseOffsets.get(0));
+            state = List.of(firstOffset, highWatermark, layout.endOffset(), layout.epochs(), baseOffsets,
+                    layout.holesFrom(firstOffset));
         } else {
             startOffset = 0;
             forgetHighWatermark();
@@ -86,18 +82,14 @@ final class ReplicaTrack {
     private void read(String segment) {
         String path = directory + "/" + segment;
         int position = readBytes.getOrDefault(segment, 0);
-        endOffset = Math.max(endOffset, LogFileNames.offsetOf(segment));
+        layout.skipTo(LogFileNames.offsetOf(segment));
         if (position >= disk.size(path)) {
             return;
         }
         BatchCursor cursor = ReplicaLog.batches(position == 0 ? disk.soundContent(path) : disk.content(path, position));
-        while (ReplicaLog.isNext(cursor, endOffset)) {
-            RecordBatch batch = cursor.batch();
-            if (epochs.isEmpty() || epochs.lastEntry().getValue() != batch.partitionLeaderEpoch()) {
-                epochs.put(batch.baseOffset(), batch.partitionLeaderEpoch());
-            }
-            endOffset = batch.nextOffset();
-            position += batch.sizeBytes();
+        while (ReplicaLog.isNext(cursor, layout.endOffset())) {
+            layout.add(cursor.batch());
+            position += cursor.batch().sizeBytes();
         }
         readBytes.put(segment, position);
     }

@@ -9,6 +9,7 @@ import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.TimedEvent;
+import dev.seedlog.sim.report.Timeline;
 import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRun;
@@ -33,6 +34,8 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
 
     @LateInit
     private SimWorld world;
+    @LateInit
+    private Timeline timeline;
 
     private RunRecording(Page page) {
         this.page = page;
@@ -44,8 +47,9 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
         SeedResult first = run.result();
         Page page = new Page(title, first.verdict().word(), run.plan().summary() + "; "
                 + Report.seconds(first.virtualNanos()) + ", hash " + first.trace().hex(), first.violations());
-        SeedResult again =
-                SeedRun.run(run.plan(), new SeedlogNodes(), RunOptions.USUAL.observedBy(new RunRecording(page)));
+        RunRecording recording = new RunRecording(page);
+        SeedResult again = SeedRun.run(run.plan(), new SeedlogNodes(), RunOptions.USUAL.observedBy(recording));
+        recording.timeline.coordinatorPartitions().forEach(page::addCoordinatorPartition);
         if (!again.trace().hex().equals(first.trace().hex())) {
             page.addNote("The lanes show a second run, which differed from the first: " + Report.outcome(again) + ".");
         }
@@ -61,13 +65,10 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
                     !server.isController() ? "broker" : server.isBroker() ? "broker, controller" : "controller");
             replicas.addNode(server.node().name(), server.node().disk());
         }
-        OperationLanes operations = new OperationLanes(page);
-        cluster.oracle().recorder().observeEntries(op -> {
-            SimNode client = world.running();
-            operations.add(op, client == null ? null : client.name());
-        });
+        cluster.oracle().recorder().observeEntries(new OperationLanes(page));
         servers.metadata().whenNewer((before, after) -> texts.learn(after));
-        cluster.timeline().observe(this::add);
+        timeline = cluster.timeline();
+        timeline.observe(this::add);
         oracle = world.probes().logObserver();
         world.probes().observeLogs(this);
         world.observeIo(this);

@@ -1,6 +1,8 @@
 package dev.seedlog.sim.report;
 
 import dev.seedlog.sim.workload.history.Values;
+import java.util.function.LongFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Shortens the long numbers in the lines of a report. */
@@ -17,9 +19,15 @@ final class Abbreviations {
 
     /** Writes the values of records as {@code producer:counter}, and four digits of the UUID in a member id. */
     static String apply(String text) {
+        return apply(text, Values::text);
+    }
+
+    /** The same with other words for the values of records. */
+    static String apply(String text, LongFunction<String> valueText) {
         return LARGE_NUMBER.matcher(UUID.matcher(text).replaceAll("$1")).replaceAll(number -> {
             long value = Long.parseLong(number.group());
-            return Values.counter(value) < MAX_COUNTER ? Values.text(value) : number.group();
+            return Values.counter(value) < MAX_COUNTER ? Matcher.quoteReplacement(valueText.apply(value))
+                    : number.group();
         });
     }
 }

@@ -10,18 +10,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Describes the client operations that show a finding, as events. Records of other partitions are left out. */
-final class Calls {
+/** Puts the operations of clients into the words of reports and pages. */
+public final class Calls {
 
     private static final int MAX_LISTED = 3;
 
-    private final Finding finding;
+    private final HistoryNames names;
+    private final LongPredicate shownKeys;
 
-    Calls(Finding finding) {
-        this.finding = finding;
+    /** Describes operations with all their partitions. */
+    public Calls(HistoryNames names) {
+        this.names = names;
+        this.shownKeys = key -> true;
+    }
+
+    /** Describes the operations that show a finding. Records of other partitions are left out. */
+    Calls(HistoryNames names, Finding finding) {
+        this.names = names;
+        this.shownKeys = key -> finding.subject().isEmpty() || key == finding.earliest().key();
+    }
+
+    /** The function and the value of an entry, without its outcome. */
+    public String label(Op op) {
+        String value = describe(op.value());
+        return op.f() + (value.isEmpty() ? "" : ": " + Abbreviations.apply(value));
     }
 
     /** The event of an entry of the history. */
@@ -34,7 +50,7 @@ final class Calls {
         };
         Object error = op.extras().get(Extras.ERROR);
         String value = describe(op.value());
-        return new Line(op.timeNanos(), "process " + op.process(), op.f() + " " + outcome
+        return new Line(op.timeNanos(), HistoryNames.clientOf(op), op.f() + " " + outcome
                 + (error == null ? "" : " (" + error + ")") + (value.isEmpty() ? "" : ": " + value)
                 + " [entry " + op.index() + "]", 1);
     }
@@ -91,7 +107,8 @@ final class Calls {
     }
 
     private String read(Polled polled) {
-        return records(LongStream.of(polled.values()), LongStream.of(polled.offsets())) + " from " + name(polled.key());
+        return records(LongStream.of(polled.values()), LongStream.of(polled.offsets())) + " from " + name(polled.key())
+                + names.writersOf(LongStream.of(polled.values()));
     }
 
     private static String records(LongStream values, LongStream offsets) {
@@ -134,10 +151,10 @@ final class Calls {
     }
 
     private boolean isShown(long key) {
-        return finding.subject().isEmpty() || key == finding.earliest().key();
+        return shownKeys.test(key);
     }
 
     private String name(long key) {
-        return !finding.subject().isEmpty() && key == finding.earliest().key() ? finding.subject() : "key " + key;
+        return names.partition(key);
     }
 }

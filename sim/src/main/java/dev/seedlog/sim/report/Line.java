@@ -12,13 +12,21 @@ import java.util.Locale;
  */
 public record Line(long nanos, String node, String text, int times) {
 
+    private static final int MIN_NODE_WIDTH = 10;
+
     /** The description with the number of repetitions. */
     String whole() {
         return times == 1 ? text : text + " (" + times + " times)";
     }
 
+    /** The line with a column of at least this many characters for the node. */
+    String format(int nodeWidth) {
+        return String.format(Locale.ROOT, "%10s  %-" + Math.max(MIN_NODE_WIDTH, nodeWidth) + "s  %s",
+                Report.seconds(nanos), node, whole());
+    }
+
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%10s  %-10s  %s", Report.seconds(nanos), node, whole());
+        return format(MIN_NODE_WIDTH);
     }
 }

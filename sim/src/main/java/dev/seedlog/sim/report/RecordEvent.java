@@ -22,7 +22,7 @@ public sealed interface RecordEvent extends Event.Summarized {
             implements OfTransaction {
         @Override
         public String summary() {
-            return state + ", " + producer + (partitions.isEmpty() ? "" : ", " + partitions);
+            return state + ", producer id " + producer.name() + (partitions.isEmpty() ? "" : ", " + partitions);
         }
     }
 
@@ -31,8 +31,8 @@ public sealed interface RecordEvent extends Event.Summarized {
             implements OfTransaction {
         @Override
         public String summary() {
-            return (isCommit ? "commit" : "abort") + " marker of " + producer + " in " + partition + " at offset "
-                    + offset;
+            return (isCommit ? "commit" : "abort") + " marker of producer id " + producer.name() + " in " + partition
+                    + " at offset " + offset;
         }
     }
 
@@ -42,7 +42,7 @@ public sealed interface RecordEvent extends Event.Summarized {
         @Override
         public String summary() {
             return "committed offset " + offset + " of " + partition
-                    + (producer == null ? "" : " in a transaction of " + producer);
+                    + (producer == null ? "" : " in a transaction of producer id " + producer.name());
         }
     }
 

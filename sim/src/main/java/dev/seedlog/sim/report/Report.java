@@ -21,7 +21,7 @@ public final class Report {
     public static void print(PrintWriter to, List<Violation> violations, List<Excerpt> timelines) {
         violations.stream().limit(MAX_VIOLATIONS).sorted(Comparator.comparingLong(Violation::nanos))
                 .forEach(violation -> to.println("  " + violation.kind() + " at " + seconds(violation.nanos()) + ": "
-                        + Abbreviations.apply(violation.what())));
+                        + violation.what()));
         if (violations.size() > MAX_VIOLATIONS) {
             to.println("  and " + (violations.size() - MAX_VIOLATIONS) + " more, on other partitions");
         }
@@ -43,7 +43,8 @@ public final class Report {
     private static void printTimeline(PrintWriter to, Excerpt timeline) {
         to.println((timeline.subject().isEmpty() ? "the cluster" : timeline.subject())
                 + (timeline.omitted() == 0 ? ":" : ", without " + timeline.omitted() + " less important events:"));
-        timeline.events().forEach(event -> to.println("  " + cut(event.toString())));
+        int nodeWidth = timeline.events().stream().mapToInt(event -> event.node().length()).max().orElse(0);
+        timeline.events().forEach(event -> to.println("  " + cut(event.format(nodeWidth))));
     }
 
     /** Prints the stack trace of a failure, or the operations if no timeline has them. */

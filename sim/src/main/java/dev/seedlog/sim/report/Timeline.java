@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Collects the events of a run, to explain its failure. They are only put into words then. The oldest are dropped. */
 public final class Timeline {
@@ -72,6 +73,15 @@ public final class Timeline {
             }
         });
         return List.copyOf(lines);
+    }
+
+    /** The partition in which each group and transactional id is stored. Its leader is the coordinator. */
+    public Map<Subject, Subject> coordinatorPartitions() {
+        EventIndex index = new EventIndex(servers, events);
+        Map<Subject, Subject> partitions = new LinkedHashMap<>();
+        Stream.of(Subject.Kind.GROUP, Subject.Kind.TRANSACTIONAL_ID).flatMap(index::subjects).forEach(
+                subject -> index.coordinatorPartition(subject).ifPresent(found -> partitions.put(subject, found)));
+        return partitions;
     }
 
     /**

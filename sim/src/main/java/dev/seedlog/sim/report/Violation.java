@@ -33,8 +33,9 @@ public record Violation(String kind, Scope scope, String what, long fromNanos, l
 
     private static final int MAX_OPERATIONS = 10;
 
-    /** Copies the lists. */
+    /** Abbreviates the description, and copies the lists. */
     public Violation {
+        what = Abbreviations.apply(what);
         operations = List.copyOf(operations);
         calls = List.copyOf(calls);
     }
@@ -62,8 +63,10 @@ public record Violation(String kind, Scope scope, String what, long fromNanos, l
     private static List<Violation> findIn(List<Op> history, Predicate<Op> isChecked) {
         HistoryChecker checker = new HistoryChecker();
         history.stream().filter(isChecked).forEach(checker::accept);
+        HistoryNames names = new HistoryNames();
+        history.forEach(names::accept);
         return checker.finish().findings().stream().map(finding -> of(finding, finding.earliest().operations().stream()
-                .limit(MAX_OPERATIONS).map(index -> history.get(index.intValue())).toList())).toList();
+                .limit(MAX_OPERATIONS).map(index -> history.get(index.intValue())).toList(), names)).toList();
     }
 
     /**
@@ -71,13 +74,13 @@ public record Violation(String kind, Scope scope, String what, long fromNanos, l
      *
      * @param operations the operations of its first occurrence
      */
-    public static Violation of(Finding finding, List<Op> operations) {
-        return new Violation(finding.anomaly(), scopeOf(finding, operations), finding.text(),
+    public static Violation of(Finding finding, List<Op> operations, HistoryNames names) {
+        return new Violation(finding.anomaly(), scopeOf(finding, operations), names.withWriters(finding.text()),
                 operations.stream().mapToLong(Op::timeNanos).min().orElse(0),
                 operations.stream().mapToLong(Op::timeNanos).max().orElse(0),
                 operations.stream().map(op -> HistoryWriter.text(op).strip()).toList(),
-                operations.stream().filter(op -> !op.isNemesis()).limit(MAX_OPERATIONS).map(new Calls(finding)::event)
-                        .toList(),
+                operations.stream().filter(op -> !op.isNemesis()).limit(MAX_OPERATIONS)
+                        .map(new Calls(names, finding)::event).toList(),
                 finding.earliest().order());
     }
 

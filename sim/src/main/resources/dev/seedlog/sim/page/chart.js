@@ -1,8 +1,9 @@
 // Draws the lanes on a canvas. Marks that fall on one pixel are drawn once, so a frame takes one pass over them.
 
-const GUTTER = 128;
+const GUTTER = 148;
 const AXIS = 24;
 const ROW = 15;
+const LABEL_HEIGHT = 12;
 const MAX_ARROWS = 400;
 const MAX_ARROW_NANOS = 3e9;
 const MAX_LABELS = 40;
@@ -77,7 +78,7 @@ class Chart {
 
   /** Gives each lane its place. The lanes of nodes grow if there is room. */
   layOut() {
-    const minHeight = lane => lane.type === 'node' ? 54 : lane.type === 'metadata' ? 34 : lane.rows * ROW + 13;
+    const minHeight = lane => lane.type === 'node' ? (lane.hasRoles ? 54 : 37) : lane.type === 'metadata' ? 34 : lane.rows * ROW + 13;
     const lanes = this.view.lanes;
     const room = this.canvas.clientHeight - AXIS;
     const needed = lanes.reduce((sum, lane) => sum + minHeight(lane), 0);
@@ -129,6 +130,7 @@ class Chart {
     pen.font = `11px ${this.fontFamily}`;
     this.right = this.width;
     this.hits = [];
+    this.labels = [];
     this.layOut();
     const lanes = this.view.lanes.filter(lane => lane.top < height && lane.top + lane.height > AXIS);
     const messages = this.visible(this.view.messages);
@@ -145,6 +147,7 @@ class Chart {
     this.drawSelection();
     this.model.violations.forEach(violation => this.box('fail', this.x(violation.end) - 1, 0, 2, height));
     this.box('ink', Math.round(this.x(this.cursor)), 0, 1, height, 0.8);
+    this.labels.forEach(label => this.drawLabel(label));
     this.drawNames(lanes, height);
     this.drawAxis(ticks);
   }
@@ -167,15 +170,33 @@ class Chart {
     this.pen.globalAlpha = 1;
   }
 
-  /** Writes as much of a text as fits. */
-  text(color, text, x, y, room = Infinity) {
-    if (room < 30) return;
-    let shown = text.slice(0, 160);
+  /** As much of a text as fits. */
+  fitted(text, room) {
+    let shown = room < 30 ? '' : text.slice(0, 160);
     while (shown.length > 2 && this.pen.measureText(shown).width > room) {
       shown = `${shown.slice(0, Math.min(shown.length - 2, room / 4))}…`;
     }
+    return shown;
+  }
+
+  text(color, text, x, y, room = Infinity) {
     this.pen.fillStyle = this.colors[color];
-    this.pen.fillText(shown, x, y);
+    this.pen.fillText(this.fitted(text, room), x, y);
+  }
+
+  /** Reserves the place of a label. It ends before any label that has its place already. */
+  addLabel(color, whole, x0, y, room, background = 'paper') {
+    if (room < 30 || x0 < GUTTER) return;
+    const inLine = this.labels.filter(other => Math.abs(other.y - y) < LABEL_HEIGHT && other.x1 > x0);
+    const text = this.fitted(whole, Math.min(room, this.right - x0, ...inLine.map(other => other.x0 - x0 - 4)));
+    if (text) this.labels.push({color, background, text, x0, x1: x0 + this.pen.measureText(text).width, y});
+  }
+
+  /** Labels are drawn last and with a halo, so that no line strikes them through. */
+  drawLabel({color, background, text, x0, y}) {
+    Object.assign(this.pen, {strokeStyle: this.colors[background], lineWidth: 3, lineJoin: 'round'});
+    this.pen.strokeText(text, x0, y);
+    this.text(color, text, x0, y);
   }
 
   /** The color of a mark, and its top and height in its lane. */
@@ -186,7 +207,7 @@ class Chart {
       case 'role': return [STATUS_COLORS[mark.status] ?? mark.status, lane.top + 4, ROW];
       case 'outage': return ['muted', lane.top, lane.height - 1];
       case 'fault': return lane.type === 'faults' ? ['fault', rowTop, ROW - 1]
-        : ['fault', lane.type === 'node' ? lane.top + 21 : lane.top, lane.type === 'node' ? 13 : 7];
+        : ['fault', lane.type === 'node' ? lane.top + (lane.hasRoles ? 21 : 4) : lane.top, lane.type === 'node' ? 13 : 7];
       case 'flush': return [mark.status || 'flush', lane.middle + 6, 4];
       case 'message': return [mark.status || 'message', lane.middle - 2, 4];
       default: return ['ink', lane.middle - 4, 8];
@@ -212,16 +233,17 @@ class Chart {
         const isTinted = kind === 'outage' || kind === 'fault' || lane.type === 'metadata' && kind === 'role';
         this.box(color, x0, y0, x1 - x0 > 8 ? x1 - x0 - 1 : x1 - x0, height, isTinted ? 0.22 : kind === 'message' ? 0.6 : 1);
         if (isTinted) this.box(kind === 'outage' && mark.label !== 'stopped' ? 'fault' : color, x0, y0, 2, height);
-        drawn.push({mark, x0, x1, y0, y1: y0 + height, textColor: isTinted || color === 'follower' ? 'ink' : 'paper'});
+        drawn.push({mark, x0, x1, y0, y1: y0 + height, background: isTinted ? 'paper' : color,
+          textColor: isTinted || color === 'follower' ? 'ink' : 'paper'});
       }
-      this.drawLabels(drawn);
+      this.addLabels(drawn);
       drawn.forEach(hit => this.hits.push(hit));
     }
     this.hits.filter(hit => hit.mark.isEvidence && hit.mark.lane === lane.name).forEach(hit => this.outline(hit, 'fail'));
   }
 
   /** A label stands in its bar, or behind it up to the next one. */
-  drawLabels(drawn) {
+  addLabels(drawn) {
     const nextInRow = [];
     for (const hit of drawn.toReversed()) {
       const {mark, x0, x1, y0, y1} = hit;
@@ -229,11 +251,11 @@ class Chart {
       const next = nextInRow[mark.row ?? 0] ?? this.right;
       nextInRow[mark.row ?? 0] = x0;
       if (mark.kind === 'outage') {
-        this.text('muted', mark.label, left, y0 + 12, x1 - left);
-      } else if (y1 - y0 >= 13 && (x1 - left > 42 || mark.kind === 'role')) {
-        this.text(hit.textColor, mark.label, left, (y0 + y1 + 1) / 2, Math.min(x1, next) - left - 4);
+        this.addLabel('muted', mark.label, left, y1 - 9, x1 - left);
+      } else if (y1 - y0 >= 13 && (x1 - left > Math.max(42, next - x1 - 10) || x1 - left > 200 || mark.kind === 'role')) {
+        this.addLabel(hit.textColor, mark.label, left, (y0 + y1 + 1) / 2, Math.min(x1, next) - left - 4, hit.background);
       } else if (y1 - y0 >= 13 && next - x1 > 60) {
-        this.text(mark.kind === 'fault' ? 'fault' : 'muted', mark.label, x1 + 5, (y0 + y1 + 1) / 2, next - x1 - 10);
+        this.addLabel(mark.kind === 'fault' ? 'fault' : 'muted', mark.label, x1 + 5, (y0 + y1 + 1) / 2, next - x1 - 10);
       }
     }
   }
@@ -259,9 +281,7 @@ class Chart {
       const width = this.pen.measureText(mark.label).width;
       const overlaps = other => x < other.x1 && other.x0 < x + width && y - 6 < other.y1 && other.y0 < y + 6;
       if (messages.length <= MAX_LABELS && !taken.some(overlaps)) {
-        taken.push({x0: x, x1: x + width, y0: y - 6, y1: y + 6});
-        this.box('paper', x - 1, y - 6, width + 2, 12, 0.8);
-        this.text(mark.status || 'muted', mark.label, x, y);
+        this.addLabel(mark.status || 'muted', mark.label, x, y, Infinity);
       }
     }
   }
@@ -303,9 +323,7 @@ class Chart {
       this.box(color, x - 3, y - 3, 6, 6);
       const label = isImpossible ? 'impossible' : `= ${state}`;
       const width = pen.measureText(label).width;
-      if (points.slice(0, i).some(other => other.y === y && x - other.x < width + 8)) return;
-      this.box('paper', x - width - 7, y + 4, width + 4, 12);
-      this.text(color, label, x - width - 5, y + 10);
+      this.addLabel(color, label, x - width - 5, y + 10, Infinity);
     });
   }
 
@@ -349,14 +367,15 @@ class Chart {
   drawAxis(ticks) {
     this.box('paper', 0, 0, this.right, AXIS);
     this.box('rule', 0, AXIS - 1, this.right, 1);
-    for (const tick of ticks) {
-      this.box('muted', Math.round(tick.x), AXIS - 6, 1, 5);
-      this.text('muted', tick.label, tick.x + 4, 12);
-    }
     const x = this.violation ? this.x(this.violation.end) : 0;
-    if (x >= GUTTER && x <= this.right) {
-      const width = this.pen.measureText(this.violation.kind).width + 12;
-      const left = Math.min(x - 1, this.right - width);
+    const width = x >= GUTTER && x <= this.right ? this.pen.measureText(this.violation.kind).width + 12 : 0;
+    const left = Math.min(x - 1, this.right - width);
+    for (const tick of ticks) {
+      const end = tick.x + 6 + this.pen.measureText(tick.label).width;
+      this.box('muted', Math.round(tick.x), AXIS - 6, 1, 5);
+      if (end < this.right && (end < left || tick.x > left + width)) this.text('muted', tick.label, tick.x + 4, 12);
+    }
+    if (width) {
       this.box('fail', left, 4, width, AXIS - 4);
       this.text('paper', this.violation.kind, left + 6, 14);
     }

@@ -1,7 +1,9 @@
 // Connects the filters, the mouse and the keyboard with the chart and the panels.
 
-const FILTERS = ['partition', 'group', 'client'];
+const FILTERS = [...SUBJECT_FILTERS, 'client'];
 const ZOOM_STEP = 2;
+/** A violation is shown with at least the last few requests before it. */
+const ROUND_TRIPS_NANOS = 15e6;
 
 class TimelinePage {
   constructor(model) {
@@ -14,7 +16,7 @@ class TimelinePage {
     this.chart.readTheme();
     this.filter();
     byId('detail').replaceChildren(facts(model.marks.length ? 'Click an event to see all about it.' : ''));
-    if (model.violations.length) this.selectViolation(model.violations[0]); else this.moveCursor(model.end);
+    if (model.violations.length) this.zoomToViolation(model.violations[0]); else this.moveCursor(model.end);
   }
 
   showHead() {
@@ -31,7 +33,7 @@ class TimelinePage {
     for (const id of FILTERS) {
       const names = id === 'client' ? model.clients : model.namesOf(id);
       byId(id).replaceChildren(new Option('all', ''), ...names.map(name => new Option(name, name)));
-      byId(id).disabled = !names.length;
+      byId(id).parentElement.hidden = !names.length;
       byId(id).onchange = () => this.filter();
     }
   }
@@ -131,6 +133,7 @@ class TimelinePage {
   filter() {
     const view = this.model.filtered(Object.fromEntries(FILTERS.map(id => [id, byId(id).value])));
     byId('count').textContent = `${view.marks.length.toLocaleString('en')} of ${this.model.marks.length.toLocaleString('en')} events`;
+    byId('roles-of').textContent = this.model.nodes.length ? `of ${view.rolesOf.slice('partition '.length)}` : '';
     this.chart.show(view);
     this.moveCursor(this.chart.cursor);
   }
@@ -139,7 +142,7 @@ class TimelinePage {
     this.chart.cursor = time;
     this.chart.invalidate();
     showStory(this.chart.view.story, time, mark => this.select(mark));
-    showReplicas(this.model, byId('partition').value, time);
+    showReplicas(this.model, this.chart.view.partitions, time);
   }
 
   select(mark, time = mark.begin) {
@@ -149,23 +152,23 @@ class TimelinePage {
     showMark(this.model, mark, other => this.select(other));
   }
 
-  /** Filters by the subject of a violation, and puts the cursor on it. */
-  selectViolation(violation) {
-    const {model, chart} = this;
-    const named = type => model.namesOf(type).find(name => name === violation.subjects[type]) ?? '';
-    byId('partition').value = named('partition');
-    byId('group').value = named('group');
-    byId('client').value = '';
-    Object.assign(chart, {violation, selected: undefined, cursor: violation.end});
-    this.filter();
-    showViolation(model, violation, mark => this.select(mark));
-  }
-
+  /** Filters by the subjects of a violation, and shows the time that explains it. */
   zoomToViolation(violation) {
-    const begin = Math.min(violation.begin, ...violation.evidence.map(mark => mark.begin));
-    this.selectViolation(violation);
-    this.chart.zoomTo(begin < violation.end ? begin : begin - 2e9, violation.end, 0.25);
-    this.chart.reveal(violation.end, violation.evidence.at(-1)?.lane);
+    const {model, chart} = this;
+    const ofSteps = model.transactionStepsOf(violation)[0]?.subjects.filter(each => !each.startsWith('partition ')) ?? [];
+    for (const kind of SUBJECT_FILTERS) {
+      byId(kind).value = model.namesOf(kind)
+        .find(name => name === violation.subjects[kind] || ofSteps.includes(subjectOf(kind, name))) ?? '';
+    }
+    byId('client').value = model.clients.find(name => name === violation.subjects.node) ?? '';
+    Object.assign(chart, {violation, selected: undefined, laneName: violation.subjects.node});
+    this.filter();
+    const [begin, end] = model.periodOf(violation, chart.view);
+    chart.zoomTo(chart.view.messages.length ? Math.min(begin, end - ROUND_TRIPS_NANOS) : begin, end, 0.25);
+    this.moveCursor(end);
+    chart.draw(); // This gives the canvas its size.
+    [chart.laneName, ...violation.evidence.map(mark => mark.lane)].forEach(lane => chart.reveal(end, lane));
+    showViolation(model, violation, mark => this.select(mark));
   }
 }
 

@@ -1,6 +1,14 @@
 // The content of the page, and the part of it that the filters leave. Times are in nanoseconds.
 
 const METADATA_LOG = 'partition __cluster_metadata-0';
+/** The kinds of subjects that have a filter, as violations name them. */
+const SUBJECT_FILTERS = ['partition', 'group', 'transactional-id'];
+const MIN_LEAD_NANOS = 0.2e9;
+const MAX_LEAD_NANOS = 20e9;
+const LEADING_EVENTS = 12;
+
+/** A subject as marks name it. */
+const subjectOf = (kind, name) => `${kind.replace('-', ' ')} ${name}`;
 
 /** Reads what Page.java has written. */
 async function loadModel(base64) {
@@ -17,8 +25,8 @@ function toMark([kind, lane, begin, end, label, status, subjects, detail, data])
   if (kind === 'operation') [mark.invocation] = data;
   if (kind === 'message') [mark.to, mark.isRequest, mark.exchange, mark.sizeBytes] = data;
   if (kind === 'replica' && data.length) {
-    const [start, highWatermark, logEnd, epochs] = data;
-    mark.log = {start, highWatermark, end: logEnd, epochs};
+    const [start, highWatermark, logEnd, epochs, segments, holes] = data;
+    mark.log = {start, highWatermark, end: logEnd, epochs, segments, holes};
   }
   return mark;
 }
@@ -66,6 +74,7 @@ class Model {
     }
     this.states = this.marks.filter(mark => mark.kind === 'role' || mark.kind === 'outage');
     this.endRoles();
+    this.findTransactions();
     this.findEvidence();
     this.violations.forEach(({order}) => order && this.placeSteps(order));
     this.findLanes();
@@ -73,7 +82,7 @@ class Model {
 
   /** A role also ends when its log is deleted, and when a storm ends the process. */
   endRoles() {
-    const exits = this.marks.filter(mark => /^(kill "|kill-all|Stopped cleanly)/.test(mark.label));
+    const exits = this.marks.filter(mark => /^(kill: |kill-all)/.test(mark.label));
     for (const role of this.states) {
       const deletions = this.logs.get(role.subjects[0])?.get(role.lane)?.filter(sample => !sample.log) ?? [];
       for (const {begin} of [...deletions, ...exits.filter(exit => exit.lane === role.lane || exit.label.startsWith('kill-all'))]) {
@@ -82,10 +91,21 @@ class Model {
     }
   }
 
+  /** A history has no transactional ids, so an operation gets those in the requests of its client. */
+  findTransactions() {
+    const ids = new Map();
+    for (const {lane, subjects, label} of this.marks) {
+      if (label.startsWith('InitProducerId v')) ids.set(lane, subjects);
+    }
+    for (const mark of this.marks) {
+      if (mark.kind === 'operation') mark.subjects.push(...ids.get(mark.lane) ?? []);
+    }
+  }
+
   findLanes() {
     const names = new Set();
     for (const mark of this.marks) names.add(mark.lane).add(mark.to ?? mark.lane);
-    names.delete('network');
+    if (names.delete('network')) names.add('faults');
     this.lanes = ['faults', 'metadata'].filter(name => names.delete(name)).map(name => ({name, type: name}));
     for (const [name, roles] of this.nodes.sort((a, b) => byName(a[0], b[0]))) {
       names.delete(name);
@@ -127,9 +147,25 @@ class Model {
     });
   }
 
-  /** The names of the partitions or of the groups. */
-  namesOf(type) {
-    return [...this.subjects].filter(each => each.startsWith(`${type} `)).map(each => each.slice(type.length + 1)).sort(byName);
+  /** The names of the subjects of a kind. */
+  namesOf(kind) {
+    const prefix = subjectOf(kind, '');
+    return [...this.subjects].filter(each => each.startsWith(prefix)).map(each => each.slice(prefix.length)).sort(byName);
+  }
+
+  /** The events of the producer epoch that a violation names. Its markers may be checked much later. */
+  transactionStepsOf({subjects}) {
+    return subjects.producer ? this.marks.filter(mark => mark.subjects.includes(subjectOf('producer', subjects.producer))) : [];
+  }
+
+  /** The time that explains a violation: that of its operations or its transactions, or else of the last events before it. */
+  periodOf(violation, view) {
+    const steps = this.transactionStepsOf(violation).filter(mark => mark.begin <= violation.end);
+    if (steps.length) return [steps[0].begin, steps.at(-1).begin];
+    const begin = Math.min(violation.begin, ...violation.evidence.map(mark => mark.begin));
+    if (violation.evidence.length > 1 || violation.order) return [begin, violation.end];
+    const leading = view.story.filter(mark => begin - MAX_LEAD_NANOS <= mark.begin && mark.begin < begin - MIN_LEAD_NANOS);
+    return [Math.max(this.begin, leading.slice(-LEADING_EVENTS)[0]?.begin ?? begin - MIN_LEAD_NANOS), violation.end];
   }
 
   /** The response to a request, or the reverse. */
@@ -143,18 +179,22 @@ class Model {
     return found.find(mark => mark.kind === 'outage') ?? found.find(mark => mark.subjects.includes(subject));
   }
 
-  /** Applies the filters. Faults, outages and log lines without a subject concern everything. */
-  filtered({partition, group, client}) {
-    const wanted = [partition && `partition ${partition}`, group && `group ${group}`].filter(Boolean);
+  /** Applies the filters. Faults, outages and events without a subject concern everything. */
+  filtered({client, ...names}) {
+    const wanted = SUBJECT_FILTERS.filter(kind => names[kind]).map(kind => subjectOf(kind, names[kind]));
+    const coordinators = wanted.flatMap(subject => this.coordinatorPartitions[subject] ?? []);
+    const partitions = [...new Set([...coordinators, ...names.partition ? [wanted[0]] : []])];
+    const rolesOf = partitions[0] ?? METADATA_LOG;
     const passes = mark => {
-      if (mark.kind === 'role') return mark.subjects[0] === (partition ? wanted[0] : METADATA_LOG);
+      if (mark.kind === 'role') return mark.subjects[0] === rolesOf;
+      if (mark.kind === 'log' && mark.subjects.length === 1 && coordinators.includes(mark.subjects[0])) return true;
       const isTraffic = mark.kind === 'operation' || mark.kind === 'message';
       if (client && isTraffic && mark.lane !== client && mark.to !== client) return false;
       if (!mark.subjects.length) return !wanted.length || !(isTraffic || mark.kind === 'flush');
       return !wanted.length || wanted.some(subject => mark.subjects.includes(subject));
     };
     const lanes = new Map(this.lanes.map(lane => [lane.name, {...lane, marks: [], rows: 1, isUsed: false}]));
-    const view = {marks: this.marks.filter(passes), messages: [], story: []};
+    const view = {marks: this.marks.filter(passes), messages: [], story: [], partitions, rolesOf};
     for (const mark of view.marks) {
       const lane = lanes.get(mark.lane) ?? lanes.get('faults');
       lane?.marks.push(mark);
@@ -163,11 +203,16 @@ class Model {
         lane.isUsed = lanes.get(mark.to).isUsed = true;
       } else if (mark.kind === 'operation') {
         lane.isUsed = true;
-      } else if (mark.kind !== 'flush' && mark.kind !== 'role') {
+        lane.isInvolved ||= mark.isEvidence || mark.subjects.includes(wanted.at(-1));
+      } else if (mark.kind === 'role') {
+        lane.hasRoles = true;
+      } else if (mark.kind !== 'flush') {
         view.story.push(mark);
       }
     }
-    view.lanes = [...lanes.values()].filter(lane => lane.type !== 'client' || lane.isUsed);
+    const rank = lane => lane.type !== 'client' || lane.isInvolved ? 0 : 1;
+    view.lanes = [...lanes.values()].filter(lane => lane.type !== 'client' || lane.isUsed).sort((a, b) => rank(a) - rank(b));
+    view.story = view.story.filter(mark => lanes.get(mark.lane)?.type !== 'client' || lanes.get(mark.lane).isUsed);
     view.lanes.forEach(stack);
     return view;
   }
@@ -175,11 +220,11 @@ class Model {
 
 /** Puts the overlapping operations or faults of a lane into rows. */
 function stack(lane) {
-  const maxRows = 4;
   const kind = lane.type === 'faults' ? 'fault' : 'operation';
   const ends = [];
   for (const mark of lane.marks) {
     if (mark.kind !== kind) continue;
+    const maxRows = mark.begin < mark.end ? 4 : 2;
     const free = ends.findIndex(end => end < mark.begin);
     mark.row = free >= 0 ? free : ends.length < maxRows ? ends.length : ends.indexOf(Math.min(...ends));
     ends[mark.row] = Math.max(ends[mark.row] ?? mark.end, mark.end);

@@ -17,7 +17,7 @@ function element(tag, {style, ...properties}, ...children) {
 const percent = part => `${100 * part}%`;
 const facts = text => element('p', {className: 'facts'}, text);
 
-/** Lists the faults, log lines and changes of the metadata before and after a time. */
+/** Lists the faults, events and changes of the metadata before and after a time. */
 function showStory(story, time, select) {
   const next = firstIndex(story, mark => mark.begin > time);
   const row = mark => element('button',
@@ -31,11 +31,11 @@ function showStory(story, time, select) {
   list.scrollTop = now.offsetTop - list.clientHeight * 0.75;
 }
 
-/** Shows the replicas of one partition at a time, or those of the first ones. */
-function showReplicas(model, partition, time) {
+/** Shows the replicas of some partitions at a time, or those of the first ones. */
+function showReplicas(model, partitions, time) {
   byId('replicas-panel').hidden = !model.logs.size;
   byId('cursor').textContent = seconds(time, 6);
-  const all = partition ? [`partition ${partition}`]
+  const all = partitions.length ? partitions
     : [...model.logs.keys()].sort((a, b) => a.includes(' __') - b.includes(' __') || byName(a, b));
   byId('replicas').replaceChildren(...all.slice(0, MAX_PARTITIONS).flatMap(subject => replicasOf(model, subject, time)),
     all.length > MAX_PARTITIONS ? facts('Choose a partition to see the others.') : '');
@@ -53,20 +53,34 @@ function replicasOf(model, subject, time) {
       element('div', {}, `${node} `, element('span', {className: 'facts'}, model.stateAt(node, subject, time)?.label ?? '')),
       logBar(log, offset => (offset - low) / span),
       element('div', {className: 'facts'},
-        `start ${log.start} · high watermark ${log.highWatermark < 0 ? 'unknown' : log.highWatermark} · end ${log.end}`)))];
+        `start ${log.start} · high watermark ${log.highWatermark < 0 ? 'unknown' : log.highWatermark} · end ${log.end}`),
+      element('div', {className: 'facts'}, layoutOf(log))))];
 }
 
-/** Draws a log with a color for each leader epoch, and a line at the high watermark. */
+function layoutOf({segments, holes}) {
+  const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+  const missing = holes.reduce((sum, [begin, end]) => sum + end - begin, 0);
+  return counted(segments.length, 'segment') + (missing ? ` · ${counted(missing, 'offset')} in ${counted(holes.length, 'hole')}` : '');
+}
+
+/** Draws a log with a color for each leader epoch, hatched holes, a bracket under each segment, and its high watermark. */
 function logBar(log, place) {
   const bar = element('div', {className: 'log'});
+  const add = (className, name, first, end = log.end, text = '', background = '') => {
+    const begin = Math.max(first, log.start);
+    if (end <= begin) return;
+    bar.append(element('span', {className, title: `${name}: offsets ${begin} to ${end - 1}`,
+      style: {left: percent(place(begin)), width: percent(place(end) - place(begin)), background}}, text));
+  };
   log.epochs.forEach(([epoch, first], i) => {
     const begin = Math.max(first, log.start);
     const end = log.epochs[i + 1]?.[1] ?? log.end;
-    if (end <= begin) return;
-    bar.append(element('span', {title: `epoch ${epoch}: offsets ${begin} to ${end - 1}`, style: {left: percent(place(begin)),
-      width: percent(place(end) - place(begin)), background: EPOCH_COLORS[Math.abs(epoch) % EPOCH_COLORS.length]}},
-    place(end) - place(begin) > 0.35 ? `epoch ${epoch} from ${begin}` : `e${epoch}`));
+    const room = place(Math.min(end, log.holes.find(hole => hole[1] > begin)?.[0] ?? end)) - place(begin);
+    add('epoch', `epoch ${epoch}`, begin, end, room > 0.35 ? `epoch ${epoch} from ${begin}` : room > 0.07 ? `e${epoch}` : '',
+      EPOCH_COLORS[Math.abs(epoch) % EPOCH_COLORS.length]);
   });
+  log.holes.forEach(([begin, end]) => add('hole', 'no records', begin, end));
+  log.segments.forEach((base, i) => add('segment', `segment ${base}`, base, log.segments[i + 1]));
   if (log.highWatermark >= log.start) {
     bar.append(element('span', {className: 'watermark', style: {left: percent(place(log.highWatermark))}}));
   }
@@ -75,7 +89,7 @@ function logBar(log, place) {
 
 function showMark(model, mark, select) {
   const isMessage = mark.kind === 'message';
-  const parts = [`${mark.kind} at ${seconds(mark.begin, 6)}`,
+  const parts = [`${mark.kind === 'log' ? 'event' : mark.kind} at ${seconds(mark.begin, 6)}`,
     isMessage ? `${mark.lane} → ${mark.to}, ${mark.sizeBytes} bytes` : mark.lane];
   if (mark.kind === 'operation') parts.push(mark.status === 'info' ? 'outcome unknown' : mark.status);
   if (mark.isOpen) parts.push(isMessage ? 'never read by its receiver' : 'until the end');
@@ -102,9 +116,10 @@ function indented(detail) {
 }
 
 function showViolation(model, violation, select) {
+  const stackTrace = violation.lines.filter(line => !line.startsWith('{:process '));
   byId('detail').replaceChildren(element('h3', {}, violation.kind), element('p', {}, violation.what),
     ...violation.order ? validOrderOf(violation.order, select) : [],
-    ...violation.evidence.length ? orderOf(model, violation, select) : [element('pre', {}, violation.lines.join('\n'))]);
+    ...violation.evidence.length ? orderOf(model, violation, select) : [element('pre', {}, stackTrace.join('\n'))]);
 }
 
 /** Lists the end of the longest valid order with the state after each step, and the operation that cannot follow. */
@@ -115,7 +130,7 @@ function validOrderOf({length, steps}, select) {
     element('div', {className: 'steps'}, element('div', {className: 'facts'}, ...cells('step', 'operation', 'register')),
       ...steps.map(({mark, number, state, isImpossible}) => element('button',
         {className: isImpossible ? 'impossible' : '', onclick: () => select(mark)},
-        ...cells(number ?? '✕', `${mark.lane}: ${mark.label}`, state ?? 'impossible'))))];
+        ...cells(number ?? '✕', `${mark.lane} ${mark.label}`, state ?? 'impossible'))))];
 }
 
 /** Draws the operations that show a violation, as Knossos and Porcupine do: only the order of their ends counts. */
@@ -133,7 +148,7 @@ function orderOf(model, {order, evidence, end}, select) {
   return [element('h2', {}, 'The operations that show it'),
     element('div', {className: 'order'}, ...shown.map(mark => element('button',
       {className: evidence.includes(mark) ? 'evidence' : 'concurrent', onclick: () => select(mark)},
-      element('span', {className: 'caption'}, `${mark.lane}: ${mark.label}`),
+      element('span', {className: 'caption'}, `${mark.lane} ${mark.label}`),
       element('span', {className: 'bar fail',
         style: {marginLeft: percent(place(mark.begin)), width: percent(endOf(mark) - place(mark.begin))}})))),
     facts('A bar goes from the invocation to the completion. Only the order is to scale.'

@@ -44,6 +44,6 @@ class ReportMutantTest {
     @Test
     void showsTheCommitMarkerOfAnAbortedTransaction() {
         assertReports(CheckBug.EMPTY_COMMITS, work -> work.has(TransactionPlan.Writer.class),
-                "what happened to .*PrepareAbort, (producer \\d+, epoch \\d+).*commit marker of \\1 in ");
+                "what happened to .*PrepareAbort, (producer id \\d+, epoch \\d+).*commit marker of \\1 in ");
     }
 }

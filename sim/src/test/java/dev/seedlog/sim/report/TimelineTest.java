@@ -171,8 +171,8 @@ class TimelineTest {
 
         List<String> texts = texts(explain(Scope.of(Subject.of(A0), Subject.producer(7, (short) 5)), 500, 500));
 
-        assertEquals(List.of("transactional id w: PrepareAbort, producer 7, epoch 5, [a-0]",
-                "transactional id w: commit marker of producer 7, epoch 5 in a-0 at offset 5"),
+        assertEquals(List.of("transactional id w: PrepareAbort, producer id 7, epoch 5, [a-0]",
+                "transactional id w: commit marker of producer id 7, epoch 5 in a-0 at offset 5"),
                 texts.subList(5, texts.size()));
     }
 

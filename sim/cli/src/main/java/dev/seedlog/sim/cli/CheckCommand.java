@@ -17,6 +17,7 @@ import dev.seedlog.histories.edn.HistorySplitter;
 import dev.seedlog.histories.edn.UnreadableHistoryException;
 import dev.seedlog.sim.page.OperationLanes;
 import dev.seedlog.sim.page.Page;
+import dev.seedlog.sim.report.HistoryNames;
 import dev.seedlog.sim.report.RecordedTimeline;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
@@ -153,6 +154,7 @@ final class CheckCommand implements Callable<Integer> {
     private int check(Path name, Path file) throws IOException {
         HistoryChecker checker = new HistoryChecker();
         RecordedTimeline timeline = new RecordedTimeline();
+        HistoryNames names = new HistoryNames();
         CheckResult result;
         try (MeasuredInput in = new MeasuredInput(file)) {
             ProgressLine progress = ProgressLine.start(spec.commandLine().getErr(),
@@ -162,11 +164,12 @@ final class CheckCommand implements Callable<Integer> {
                 HistoryReader.read(in, op -> {
                     checker.accept(op);
                     timeline.accept(op);
+                    names.accept(op);
                 });
                 result = checker.finish();
             }
         }
-        List<Violation> violations = violations(file, result.findings());
+        List<Violation> violations = violations(file, result.findings(), names);
         int status = print(name, result, violations, timeline);
         page.write(() -> {
             Page drawn = new Page(name.toString(), result.outcome().word(), result.operations() + " entries",
@@ -205,10 +208,11 @@ final class CheckCommand implements Callable<Integer> {
         };
     }
 
-    private static List<Violation> violations(Path file, List<Finding> findings) throws IOException {
+    private static List<Violation> violations(Path file, List<Finding> findings, HistoryNames names)
+            throws IOException {
         Map<Long, Op> entries = entries(file, findings);
         return findings.stream().map(finding -> Violation.of(finding,
-                finding.earliest().operations().stream().map(entries::get).toList())).toList();
+                finding.earliest().operations().stream().map(entries::get).toList(), names)).toList();
     }
 
     /** Reads the operations for the report, because they are not kept in memory during the check. */

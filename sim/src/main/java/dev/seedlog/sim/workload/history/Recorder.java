@@ -15,6 +15,7 @@ import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.LaneGroup;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
+import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ProducerProfile;
 import dev.seedlog.histories.Seen;
@@ -25,11 +26,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records the operations of all clients as one history, and assigns numbers to partitions and producers. */
@@ -61,6 +64,8 @@ public final class Recorder {
     private final WorkCounts counts = new WorkCounts();
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
     private final Map<TopicPartition, Long> damagedUntilNanos = new TreeMap<>();
+    private final Map<Integer, String> clientsByProcess = new HashMap<>();
+    private Supplier<Optional<String>> runningClient = Optional::empty;
     private Function<String, Uuid> topicIds = name -> Uuid.ZERO;
     private OpSink entries = op -> {};
     private ReadObserver reads = (partition, topicId, record) -> {};
@@ -83,10 +88,31 @@ public final class Recorder {
         history.begin(description);
     }
 
-    private void take(Op op) {
+    private void take(Op unnamed) {
+        String client = clientOf(unnamed);
+        Op op = client == null ? unnamed : new Op(unnamed.index(), unnamed.timeNanos(), unnamed.process(),
+                unnamed.type(), unnamed.f(), unnamed.value(), unnamed.extras().with(Extras.CLIENT, client));
         ops.add(op);
         counts.count(op);
         entries.accept(op);
+    }
+
+    /** A completion has the client of its invocation, because a killed client does not record it itself. */
+    private @Nullable String clientOf(Op op) {
+        if (op.isNemesis()) {
+            return op.value() instanceof ProducerProfile ? runningClient.get().orElse(null) : null;
+        }
+        if (op.type() != OpType.INVOKE) {
+            return clientsByProcess.remove(op.process());
+        }
+        runningClient.get().ifPresent(client -> clientsByProcess.put(op.process(), client));
+        return clientsByProcess.get(op.process());
+    }
+
+    /** Sets the function that returns the name of the running client. Without it, entries have no names. */
+    public Recorder withClientNames(Supplier<Optional<String>> running) {
+        runningClient = running;
+        return this;
     }
 
     /** Sets the replication factor of all partitions. */
@@ -127,7 +153,7 @@ public final class Recorder {
         reads = observer;
     }
 
-    /** Reports each further entry to an observer, while the client that records it is running. */
+    /** Reports each further entry to an observer. */
     public void observeEntries(OpSink observer) {
         entries = observer;
     }

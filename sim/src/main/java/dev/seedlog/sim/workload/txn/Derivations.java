@@ -5,7 +5,6 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.history.Scope;
-import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import java.util.Map;
@@ -36,7 +35,7 @@ public final class Derivations {
                 if (count != 1) {
                     workload.recorder().broken(count == 0 ? "unprocessed" : "processed-twice",
                             Scope.of(Subject.group(pipeline.settings().group().groupId())), "record "
-                                    + Values.text(source) + " of " + pipeline.input() + " was transformed " + count
+                                    + source + " of " + pipeline.input() + " was transformed " + count
                                     + " times by group " + pipeline.settings().group().groupId());
                 }
             });
