@@ -166,6 +166,7 @@ class PageTest(unittest.TestCase):
         self.assertIn(HTML, self.text('#violations'))
         self.choose('partition', HTML)
         self.choose('group', HTML)
+        self.find('#zoom-all').click()
         self.click_mark("mark.kind === 'operation'")
         self.assertIn(HTML, self.text('#detail'))
         self.assertEqual([], self.texts('img'))
