@@ -21,7 +21,8 @@ final class MessageText {
     /** The names that the APIs have for topics, partitions, transactional ids and groups. */
     private static final Pattern FIELD = Pattern.compile("[( ](?:(?<topic>name|topic|topicName|topicId)"
             + "|(?<partition>index|partition|partitionIndex|partitionIndexes|partitions)"
-            + "|(?<transaction>transactionalId|v3AndBelowTransactionalId)|groupId)=(?<value>\\[[\\d, ]+]|[^,()\\[\\s]+)");
+            + "|(?<transaction>transactionalId|v3AndBelowTransactionalId)|groupId)"
+            + "=(?<value>\\[[\\d, ]+]|[^,()\\[\\s]+)");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
     private static final int MAX_BATCHES = 10;
 

@@ -1,6 +1,8 @@
 // The parts of the page that are text. Names only ever become text nodes, never HTML.
 
 const EPOCH_COLORS = ['#2f6fd0', '#b4530f', '#14805e', '#8a4fd0', '#b8356f', '#0d7c93', '#6b7420'];
+/** The log of a replica that has no files yet. */
+const EMPTY_LOG = {start: 0, highWatermark: 0, end: 0, epochs: [], segments: [], holes: []};
 const STORY_ROWS = 40;
 const MAX_CONCURRENT = 10;
 const MAX_PARTITIONS = 12;
@@ -42,8 +44,12 @@ function showReplicas(model, partitions, time) {
 }
 
 function replicasOf(model, subject, time) {
-  const replicas = [...model.logs.get(subject) ?? []].sort((a, b) => byName(a[0], b[0]))
-    .map(([node, samples]) => ({node, log: samples[firstIndex(samples, sample => sample.begin > time) - 1]?.log}))
+  const logOf = node => {
+    const samples = model.logs.get(subject)?.get(node) ?? [];
+    return samples[firstIndex(samples, sample => sample.begin > time) - 1]?.log
+      ?? (model.stateAt(node, subject, time)?.kind === 'role' ? EMPTY_LOG : undefined);
+  };
+  const replicas = model.nodes.map(([node]) => ({node, log: logOf(node)}))
     .filter(replica => replica.log);
   const low = Math.min(...replicas.map(({log}) => log.start));
   const span = Math.max(...replicas.map(({log}) => log.end)) - low || 1;
