@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Bugs of Apache Kafka and similar systems that violated the atomicity of transactions. Each test creates the moment in
- * which one of them does harm. {@code ScenarioTrials} plants it.
+ * which one of them does harm. {@code ScenarioTrials} plants it, and {@code TransactionBug} names its check.
  */
 class KnownTransactionBugsTest {
 
@@ -49,7 +49,7 @@ class KnownTransactionBugsTest {
             t.late.end(writer.transactionalId, first, true);
             t.late.end(writer.transactionalId, first, false);
             t.cluster.runFor(Duration.ofSeconds(1));
-            assertEquals(List.of(1, 1), committed.values);
+            assertEquals(List.of(1, 1), committed.values, "the second transaction stays open");
             writer.end(true);
             t.cluster.stepUntil(() -> committed.values.size() == 4);
         }
@@ -69,7 +69,7 @@ class KnownTransactionBugsTest {
             // The coordinator has confirmed the transaction, but the leader does not know it yet.
             slowInside(t, 1);
             assertEquals(ErrorCode.NONE, t.late.end(writer.transactionalId, writer.session, false));
-            assertEquals(ErrorCode.INVALID_TXN_STATE, t.late.await(batch));
+            assertEquals(ErrorCode.INVALID_TXN_STATE, t.late.await(batch), "the batch after the marker is rejected");
             assertEquals(3, t.late.lastStableOffset(), "a record and two markers");
         }
     }
@@ -83,7 +83,8 @@ class KnownTransactionBugsTest {
             writer.send(1);
             t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(ErrorCode.NONE, t.late.endMarker(PARTITION, nextEpoch(writer.session), true));
-            assertEquals(ErrorCode.NONE, t.late.endMarker(PARTITION, nextEpoch(writer.session), true));
+            assertEquals(ErrorCode.NONE, t.late.endMarker(PARTITION, nextEpoch(writer.session), true),
+                    "the repeated marker is accepted");
             writer.end(true);
             writer.send(2);
             writer.end(true);
@@ -103,7 +104,7 @@ class KnownTransactionBugsTest {
             writer.end(true);
             writer.send(2);
             writer.end(true);
-            t.cluster.stepUntil(() -> committed.values.size() == 4);
+            t.cluster.stepUntil("both transactions are visible", () -> committed.values.size() == 4);
         }
     }
 
@@ -117,7 +118,7 @@ class KnownTransactionBugsTest {
             t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(-1, t.late.committedOffset("readers"));
             assertEquals(ErrorCode.NONE, t.late.endMarker(OFFSETS, nextEpoch(writer.session), true));
-            assertEquals(7, t.late.committedOffset("readers"));
+            assertEquals(7, t.late.committedOffset("readers"), "the marker commits the offset");
         }
     }
 
@@ -129,7 +130,7 @@ class KnownTransactionBugsTest {
             first.send(1);
             t.cluster.runFor(Duration.ofSeconds(1));
             Writer second = t.writer("writer", 60_000);
-            assertEquals(nextEpoch(nextEpoch(first.session)), second.session);
+            assertEquals(nextEpoch(nextEpoch(first.session)), second.session, "the takeover uses two epochs");
         }
     }
 
@@ -143,8 +144,8 @@ class KnownTransactionBugsTest {
                     t.late.advanceToEpoch((short) (Short.MAX_VALUE - 1), writer.transactionalId, writer.session);
             assertEquals(ErrorCode.NONE, t.late.produce(writer.transactionalId, last, 0));
             ProducerSession next = t.late.endForNext(writer.transactionalId, last, true);
+            assertNotEquals(last.producerId(), next.producerId(), "the producer id is new");
             assertEquals(next, t.late.endForNext(writer.transactionalId, last, true), "the response was lost");
-            assertNotEquals(last.producerId(), next.producerId());
             assertEquals(ErrorCode.NONE, t.late.produce(writer.transactionalId, next, 0));
             assertEquals(ErrorCode.NONE, t.late.end(writer.transactionalId, next, true));
             t.cluster.stepUntil(() -> committed.values.size() == 2);
@@ -161,7 +162,8 @@ class KnownTransactionBugsTest {
             t.cluster.runFor(Duration.ofSeconds(15));
             writer.end(true);
             t.cluster.runFor(Duration.ofSeconds(10));
-            assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, t.late.oldMarker(PARTITION, first, false));
+            assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, t.late.oldMarker(PARTITION, first, false),
+                    "the producer is still known");
         }
     }
 
@@ -171,7 +173,7 @@ class KnownTransactionBugsTest {
         try (TransactionFixture t = new TransactionFixture()) {
             Writer writer = t.writer("writer", 60_000);
             assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
-                    t.late.produce(writer.transactionalId, writer.session, 5));
+                    t.late.produce(writer.transactionalId, writer.session, 5), "a later first sequence is rejected");
             assertEquals(ErrorCode.NONE, t.late.produce(writer.transactionalId, writer.session, 0));
         }
     }
@@ -181,7 +183,8 @@ class KnownTransactionBugsTest {
     void anIdempotentProducerThatIsUnknownContinuesWithItsSequence() {
         try (TransactionFixture t = new TransactionFixture()) {
             ProducerSession idempotent = new ProducerSession(77, (short) 0);
-            assertEquals(ErrorCode.NONE, t.late.await(t.late.beginProduce(null, idempotent, 5)));
+            assertEquals(ErrorCode.NONE, t.late.await(t.late.beginProduce(null, idempotent, 5)),
+                    "the unknown producer is accepted");
             assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     t.late.await(t.late.beginProduce(null, idempotent, 7)));
         }
@@ -199,7 +202,7 @@ class KnownTransactionBugsTest {
             writer.consume("readers", 7);
             writer.end(true);
             Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());
-            t.cluster.stepUntil(() -> committed.values.size() == 2);
+            t.cluster.stepUntil("the records from before the restart are visible", () -> committed.values.size() == 2);
             assertEquals(7, t.late.committedOffset("readers"));
         }
     }
@@ -215,7 +218,8 @@ class KnownTransactionBugsTest {
             writer.end(true);
             writer.send(2);
             t.cluster.runFor(Duration.ofSeconds(1));
-            assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, t.late.oldMarker(PARTITION, first, false));
+            assertEquals(ErrorCode.INVALID_PRODUCER_EPOCH, t.late.oldMarker(PARTITION, first, false),
+                    "the marker of the earlier epoch is rejected");
             writer.end(true);
             t.cluster.stepUntil(() -> committed.values.size() == 4);
         }
@@ -228,7 +232,8 @@ class KnownTransactionBugsTest {
             ProducerSession first = writer.session;
             writer.send(1);
             writer.end(true);
-            assertEquals(ErrorCode.NONE, t.late.end(writer.transactionalId, first, true));
+            assertEquals(ErrorCode.NONE, t.late.end(writer.transactionalId, first, true),
+                    "the repeated commit succeeds");
         }
     }
 
@@ -241,7 +246,7 @@ class KnownTransactionBugsTest {
             t.cluster.runFor(Duration.ofSeconds(1));
             second.send(2);
             t.cluster.runFor(Duration.ofSeconds(1));
-            assertEquals(0, t.late.lastStableOffset());
+            assertEquals(0, t.late.lastStableOffset(), "the first open record is not stable");
             second.end(true);
             t.cluster.runFor(Duration.ofSeconds(1));
             assertEquals(0, t.late.lastStableOffset());
@@ -269,7 +274,7 @@ class KnownTransactionBugsTest {
             writer.send(2);
             writer.end(true);
             t.cluster.stepUntil(() -> committed.values.size() >= 2);
-            assertEquals(List.of(2, 2), committed.values);
+            assertEquals(List.of(2, 2), committed.values, "the aborted records are hidden");
         }
     }
 
@@ -284,7 +289,7 @@ class KnownTransactionBugsTest {
             writer.end(false);
             writer.send(2);
             writer.end(true);
-            t.cluster.stepUntil(() -> committed.values.equals(List.of(2, 2)));
+            t.cluster.stepUntil("the second transaction is visible", () -> committed.values.equals(List.of(2, 2)));
             assertEquals(TransactionalProducerState.READY, writer.producer.state());
         }
     }
@@ -300,7 +305,8 @@ class KnownTransactionBugsTest {
             assertEquals(ErrorCode.NONE, t.late.produce(id, writer.session, 0), "a retry");
             assertEquals(ErrorCode.NONE, t.late.end(id, writer.session, false));
             assertEquals(ErrorCode.NONE, t.late.addPartition(id, writer.session));
-            assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, t.late.produce(id, writer.session, 0));
+            assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, t.late.produce(id, writer.session, 0),
+                    "the aborted sequence is rejected");
             assertEquals(ErrorCode.NONE, t.late.produce(id, writer.session, 1));
             assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, t.late.produce(id, writer.session, 0));
         }
