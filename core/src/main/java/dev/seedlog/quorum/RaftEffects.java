@@ -14,6 +14,7 @@ import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.raft.QuorumState;
 import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.RaftEffect;
 import dev.seedlog.raft.RaftInput;
@@ -152,6 +153,7 @@ final class RaftEffects {
             VoterSet voters = persist.wasSoleVoter() ? FormerVoters.onlyLocal(settings) : driver.voters();
             quorumState.write(persist.generation(),
                     QuorumStateFile.write(persist.state(), persist.kraftVersion(), voters));
+            reportVote(persist.state());
         } else if (effect instanceof RaftEffect.SendRequest send) {
             peers.send(send);
         } else if (effect instanceof RaftEffect.Reply reply) {
@@ -186,6 +188,13 @@ final class RaftEffects {
         }
     }
 
+    /** A state with a leader only repeats the vote of its epoch. */
+    private void reportVote(QuorumState state) {
+        if (state.hasVoted() && !state.hasLeader()) {
+            env.probes().report(LOG, new QuorumEvent.Voted(state.voted().id(), state.epoch()));
+        }
+    }
+
     private void carryOutOnLog(RaftEffect effect) {
         if (effect instanceof RaftEffect.AppendRecords append) {
             append(append.baseOffset(), append.epoch(), ((SlicePayload) append.payload()).slice());
@@ -197,6 +206,9 @@ final class RaftEffects {
         } else if (effect instanceof RaftEffect.AppendVoters append) {
             BufferSlice built = ControlRecords.votersBatch(builder, append, env.clock().epochMillis());
             append(append.offset(), append.epoch(), BufferSlice.of(built.toByteArray()));
+            env.probes().report(LOG, new QuorumEvent.AppendedVoters(
+                    append.voters().voters().stream().map(voter -> voter.key().id()).toList(), append.offset(),
+                    append.epoch()));
         } else if (effect instanceof RaftEffect.AppendFetched append) {
             BufferSlice batches = ((SlicePayload) append.batches().payload()).slice();
             AppendResult result = log.appendAsFollower(batches.buffer(), batches.offset(), batches.lengthBytes());
@@ -310,6 +322,7 @@ final class RaftEffects {
         whenAppendable = new RaftInput.SnapshotInstalled(install.generation(), id,
                 reader.readControls(snapshots.path(id)).controls());
         log.truncateFullyAndStartAt(id.endOffset());
+        env.probes().hit("quorum.snapshot.fetched");
     }
 
     /** Whether a flush is needed. */

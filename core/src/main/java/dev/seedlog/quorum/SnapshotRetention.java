@@ -41,6 +41,7 @@ final class SnapshotRetention {
             }
             totalBytes -= snapshots.sizeBytes(ids.get(i));
             snapshots.deleteBefore(following.endOffset());
+            env.probes().hit("quorum.snapshot.deleted");
         }
     }
 

@@ -21,22 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectoryMove {
 
-    /** The steps. Each leads to the next one, and REPLACING back to ASSIGNING if the metadata changes again. */
-    enum State {
-        /** A compaction of the log must end. Then its compacted offset is stored in the target directory. */
-        PREPARING,
-        /** The copy grows until it has all records. */
-        COPYING,
-        /** The target directory is reported to the controller, and the metadata must name it. */
-        ASSIGNING,
-        /** The copy replaces the log at the end of a turn in which it has all records. */
-        REPLACING,
-        /** The log is in the target directory. When its name there is durable, the former files are deleted. */
-        DELETING,
-        /** The move is complete, cancelled or abandoned. */
-        DONE
-    }
-
     /** Whether the move tries to replace the log now. The log is not flushed meanwhile, so this must not last. */
     private enum Attempt {
         NONE,
@@ -59,7 +43,7 @@ final class DirectoryMove {
     private final LogCopy copy;
     private final ByteBudget budget;
     private final Runnable notifyController;
-    private State state = State.PREPARING;
+    private MoveState state = MoveState.PREPARING;
     private boolean awaitsDisk;
     private Attempt attempt = Attempt.NONE;
     /** The end of the attempt or the pause. */
@@ -110,17 +94,17 @@ final class DirectoryMove {
     }
 
     boolean isDone() {
-        return state == State.DONE;
+        return state == MoveState.DONE;
     }
 
     /** Whether the replica's log is in the target directory. */
     boolean isReplaced() {
-        return state == State.DELETING;
+        return state == MoveState.DELETING;
     }
 
     /** Whether the copy lacks records that are not from the last turn. */
     boolean isBehind() {
-        return state == State.COPYING && copy.lag() > 0;
+        return state == MoveState.COPYING && copy.lag() > 0;
     }
 
     /** The copy that will replace the log. */
@@ -130,8 +114,8 @@ final class DirectoryMove {
 
     /** The directory that the metadata should name. */
     Uuid directory() {
-        boolean isAssigned = state == State.ASSIGNING && !awaitsDisk || state == State.REPLACING
-                || state == State.DELETING;
+        boolean isAssigned = state == MoveState.ASSIGNING && !awaitsDisk || state == MoveState.REPLACING
+                || state == MoveState.DELETING;
         return (isAssigned ? target : source).requireDirectoryId();
     }
 
@@ -154,13 +138,18 @@ final class DirectoryMove {
         };
     }
 
+    private void enter(MoveState next) {
+        state = next;
+        target.probes().report(LOG, new ReplicaEvent.AdvancedMove(replica.name(), next));
+    }
+
     private long prepare() {
         if (awaitsDisk || copy.awaitsCompaction()) {
             return NEXT_EVENT;
         }
         long compactedBelow = Math.max(0, source.cleanedUpTo(replica.requireLog().partition()));
         if (Math.max(0, target.cleanedUpTo(replica.requireLog().partition())) == compactedBelow) {
-            state = State.COPYING;
+            enter(MoveState.COPYING);
             return 0;
         }
         // An earlier copy may still have records whose tombstones were compacted away since.
@@ -172,7 +161,7 @@ final class DirectoryMove {
     private long catchUp() {
         long wait = copySlice(false);
         if (copy.lag() == 0 && isAssignedTo(source)) {
-            state = State.ASSIGNING;
+            enter(MoveState.ASSIGNING);
             copy.copy().requestFlush();
             awaitDisk(copy::flushNames, notifyController);
         }
@@ -181,7 +170,7 @@ final class DirectoryMove {
 
     private long assign() {
         if (!awaitsDisk && isAssignedTo(target)) {
-            state = State.REPLACING;
+            enter(MoveState.REPLACING);
             return 0;
         }
         return copySlice(false);
@@ -192,7 +181,7 @@ final class DirectoryMove {
             // The controller has applied an earlier request of this broker after the newer one, which is sent again.
             copy.release();
             attempt = Attempt.NONE;
-            state = State.ASSIGNING;
+            enter(MoveState.ASSIGNING);
             return 0;
         }
         long waitNanos = copySlice(true);
@@ -221,7 +210,7 @@ final class DirectoryMove {
     }
 
     private void finish() {
-        state = State.DELETING;
+        enter(MoveState.DELETING);
         source.add(copy.copy());
         target.add(replica.requireLog());
         // The log may have been truncated since the move began.
@@ -236,7 +225,7 @@ final class DirectoryMove {
     }
 
     private void deleteFormerFiles() {
-        state = State.DONE;
+        enter(MoveState.DONE);
         try {
             source.delete(copy.copy());
         } catch (LogDirectoryOffline e) {
@@ -266,7 +255,7 @@ final class DirectoryMove {
 
     /** Starts a disk operation in the target directory. {@code then} runs if the move is in the same state after it. */
     private void awaitDisk(Consumer<DiskDone> operation, Runnable then) {
-        State before = state;
+        MoveState before = state;
         awaitsDisk = true;
         operation.accept(failure -> {
             awaitsDisk = false;
@@ -298,6 +287,6 @@ final class DirectoryMove {
      */
     void abandon() {
         copy.release();
-        state = State.DONE;
+        state = MoveState.DONE;
     }
 }

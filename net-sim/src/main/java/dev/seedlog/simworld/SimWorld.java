@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.event.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -73,6 +74,11 @@ public final class SimWorld {
     /** Sets the observer of events. */
     public void observe(WorldObserver other) {
         context.observe(other);
+    }
+
+    /** Passes an event to the observer, for code that injects faults. */
+    public void report(String node, Event event) {
+        context.observer().onEvent(node, event);
     }
 
     /** Adds an observer of connections and files. */

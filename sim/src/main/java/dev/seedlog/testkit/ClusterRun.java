@@ -72,6 +72,7 @@ final class ClusterRun {
         if (!(event instanceof MetadataChange.OfBroker || event instanceof MetadataChange.OfPartition)) {
             add(node, event);
         }
+        nemesis.onEvent(node, event);
         if (hasFaults && event instanceof MachineEvent.End) {
             servers.named(node).ifPresent(nemesis::onEnded);
         }

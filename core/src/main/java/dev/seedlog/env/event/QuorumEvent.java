@@ -1,5 +1,6 @@
 package dev.seedlog.env.event;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -24,6 +25,22 @@ public sealed interface QuorumEvent extends LoggedEvent {
         @Override
         public void log(Logger to) {
             to.debug("Metadata: {} in epoch {}, leader {}", role, epoch, leaderId);
+        }
+    }
+
+    /** This node has decided its vote, which is not durable yet. */
+    record Voted(int candidateId, int epoch) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.debug("Metadata: voting for node {} in epoch {}", candidateId, epoch);
+        }
+    }
+
+    /** The leader has appended a voter set, which is in force before it is committed (KIP-853). */
+    record AppendedVoters(List<Integer> voters, long offset, int epoch) implements QuorumEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Metadata: appended the voters {} at offset {}, epoch {}", voters, offset, epoch);
         }
     }
 

@@ -81,6 +81,14 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
+    /** A move between log directories has begun its next step. */
+    record AdvancedMove(TopicPartition partition, Enum<?> state) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.debug("Partition {}: the move is in state {}", partition, state);
+        }
+    }
+
     /** A copy was not flushed in time. */
     record PausedMove(TopicPartition partition, String target) implements ReplicaEvent {
         @Override

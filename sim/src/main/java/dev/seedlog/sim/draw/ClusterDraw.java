@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws the operator of a seed's cluster. */
@@ -31,7 +32,7 @@ final class ClusterDraw {
     /** The operator's actions. */
     static @Nullable ClusterPlan draw(RandomSource random, SimTopology topology, RunSettings settings) {
         MetadataVersion initialVersion = settings.features().version();
-        boolean operated = random.nextInt(100) < OPERATED_PERCENT;
+        boolean operated = random.nextInt(100) < OPERATED_PERCENT || topology.changingVoters();
         long meanPauseNanos = MILLI * List.of(300, 1_000, 3_000).get(random.nextInt(3));
         EnumSet<ClusterAction> possible = possible(topology, initialVersion);
         List<ClusterAction> drawn = new ArrayList<>();
@@ -47,6 +48,9 @@ final class ClusterDraw {
                 drawn.add(action);
             }
         }
+        // Few clusters have dynamic voters, so all of them change their voters often. They begin with a single one.
+        Stream.of(ClusterAction.ADD_VOTER, ClusterAction.ADD_VOTER, ClusterAction.REMOVE_VOTER)
+                .filter(possible::contains).forEach(drawn::add);
         ClientSettings client = new ClientSettings("operator", MILLI * List.of(1_000, 3_000, 10_000)
                 .get(random.nextInt(3)), 20 * MILLI, 1_000 * MILLI, Map.of());
         return operated && !drawn.isEmpty()

@@ -9,6 +9,7 @@ import java.math.BigDecimal;
  * kill node 2 at 12.4 s for 3 s
  * power-cut the leader of orders-0 at 20 s for 0.5 s during a write
  * partition the active controller at 31.07 s for 8 s, variant 4711
+ * kill the next node that appends a voter set at 40 s for 1 s
  * rare-paths log.roll with probability 0.12
  * </pre>
  *
@@ -70,6 +71,8 @@ public sealed interface Fault {
             require(atMs >= 0, kind, "cannot happen at a negative time");
             require(kind.hasDuration() ? durationMs > 0 : durationMs == 0, kind, "cannot last " + durationMs + " ms");
             require(timing == Timing.AT_ONCE || kind.hasTiming(), kind, "cannot happen" + timing.text);
+            require(timing == Timing.AT_ONCE || !(target instanceof Window), kind,
+                    "waits for a window, so it cannot also happen" + timing.text);
         }
 
         /** A fault that happens at once, in its variant 0. */

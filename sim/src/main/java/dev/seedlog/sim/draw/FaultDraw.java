@@ -16,7 +16,7 @@ import java.util.function.Function;
  */
 public final class FaultDraw {
     private static final long NANOS_PER_MS = 1_000_000;
-    private static final int VARIANTS = 100_000;
+    static final int VARIANTS = 100_000;
 
     private final RandomSource streams;
     private final FaultMix mix;

@@ -139,6 +139,9 @@ public enum FaultKind {
 
     /** Whether a fault of this kind can have a target. */
     boolean accepts(Target target) {
+        if (target instanceof Window) {
+            return this == KILL || this == POWER_CUT || this == PARTITION;
+        }
         boolean isNode = target instanceof Target.Node || target instanceof Target.Leader
                 || target instanceof Target.ActiveController;
         return switch (scope) {

@@ -67,8 +67,9 @@ final class FaultParser {
 
     /** An example of each form of target that a kind accepts. */
     private static List<String> examples(FaultKind kind) {
-        return Stream.of(new Target.Node(2), new Target.Leader("topic-0", 0), Target.ACTIVE_CONTROLLER,
-                Target.ALL_CONTROLLERS, new Target.MetadataLog(2), new Target.Client("producer-0"))
+        return Stream.concat(Stream.of(new Target.Node(2), new Target.Leader("topic-0", 0), Target.ACTIVE_CONTROLLER,
+                Target.ALL_CONTROLLERS, new Target.MetadataLog(2), new Target.Client("producer-0")),
+                Stream.of(Window.values()))
                 .filter(kind::accepts).map(Target::toString).toList();
     }
 
@@ -85,12 +86,8 @@ final class FaultParser {
         if (text.startsWith(CLIENT)) {
             return new Target.Client(text.substring(CLIENT.length()));
         }
-        for (Target role : new Target[] {Target.ACTIVE_CONTROLLER, Target.ALL_CONTROLLERS}) {
-            if (role.toString().equals(text)) {
-                return role;
-            }
-        }
-        return null;
+        return Stream.concat(Stream.of(Target.ACTIVE_CONTROLLER, Target.ALL_CONTROLLERS), Stream.of(Window.values()))
+                .filter(role -> role.toString().equals(text)).findFirst().orElse(null);
     }
 
     private static Timing timing(@Nullable String text) {

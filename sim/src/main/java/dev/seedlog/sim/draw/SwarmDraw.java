@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 /** Draws the plan of a seed. Each seed leaves some things out, so that others have more effect (swarm testing). */
 public final class SwarmDraw {
 
+    static final String SNAPSHOT_BYTES = "metadata.log.max.record.bytes.between.snapshots";
+
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
     private static final int MAX_SHARDS = 4;
@@ -63,7 +65,8 @@ public final class SwarmDraw {
         Plan plan = BudgetDraw.draw(root.fork("budget"), Plan.idle(topology, settings, seed), mix);
         plan = plan.withSettings(drawTuning(root, plan, mix, shards));
         plan = plan.withWorkload(drawWorkload(root, plan));
-        return plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
+        plan = plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
+        return WindowDraw.addTo(plan, root.fork("windows"));
     }
 
     /** Adds the configurations that the fault budget does not depend on. */
@@ -80,6 +83,7 @@ public final class SwarmDraw {
             node.put("log.flush.offset.checkpoint.interval.ms", "2000");
         }
         drawRareSettings(root.fork("rare settings"), node);
+        drawSnapshots(root.fork("snapshots"), node);
         if (root.fork("authorizer").nextInt(AUTHORIZED_RUNS) == 0) {
             // Nodes and other clients do not log in, and may do everything.
             node.put(RunSettings.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
@@ -112,6 +116,15 @@ public final class SwarmDraw {
             work = work.plus(new TransactionDraw(transactions, durationNanos, "").draw());
         }
         return topology.racks() > 0 ? work.inRacks(root.fork("racks of clients"), topology.racks()) : work;
+    }
+
+    /** A third of the runs write metadata snapshots. Most keep only the latest, so a lagging node must fetch it. */
+    private static void drawSnapshots(RandomSource random, Map<String, String> node) {
+        if (random.nextInt(3) == 0) {
+            node.put(SNAPSHOT_BYTES, String.valueOf(500 + random.nextInt(4_000)));
+            node.put("metadata.log.segment.ms", String.valueOf(2_000 + random.nextInt(15_000)));
+            node.put("metadata.max.retention.bytes", random.nextInt(4) == 0 ? "20000" : "0");
+        }
     }
 
     /** In a quarter of the runs, a turn does so little work that ordinary batches continue in later turns. */

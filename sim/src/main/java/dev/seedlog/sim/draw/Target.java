@@ -4,7 +4,8 @@ package dev.seedlog.sim.draw;
  * The target of a {@link Fault}. A role, such as the leader of a partition, is resolved when the fault is injected. So
  * it keeps its meaning when earlier faults are removed and another node has the role.
  */
-public sealed interface Target {
+public sealed interface Target permits Target.Node, Target.Leader, Target.ActiveController, Target.AllControllers,
+        Target.MetadataLog, Target.Client, Window {
     /** The leader of the metadata quorum. */
     Target ACTIVE_CONTROLLER = new ActiveController();
 

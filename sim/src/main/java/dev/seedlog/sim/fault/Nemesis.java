@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.env.event.Event;
 import dev.seedlog.sim.cluster.ClientMachines;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
@@ -13,6 +14,7 @@ import dev.seedlog.sim.draw.Fault.Scheduled;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.Target;
+import dev.seedlog.sim.draw.Window;
 import dev.seedlog.sim.report.MissedFault;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.history.Recorder;
@@ -47,6 +49,8 @@ public final class Nemesis {
     private final NetworkFaults network;
     private final LeaderFaults leaders;
     private final QuorumFaults quorum;
+    private final WindowFaults windows;
+    private final WindowDetector detector;
 
     /**
      * Forces the rare paths of the plan at once, so that they also apply while the nodes are formatted.
@@ -74,6 +78,8 @@ public final class Nemesis {
         TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
         this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
         this.quorum = new QuorumFaults(site, events, steps);
+        this.windows = new WindowFaults(cluster, events, steps, totals, world::report);
+        this.detector = new WindowDetector(targets, windows);
         machines.beforeLoss(() -> nodes.forEach(node -> node.damage().restore()));
         site.episodes().listen((kind, moment) -> recorder.fault(kind.id(), moment.prefix()));
         cluster.metadata().observe(events);
@@ -86,6 +92,7 @@ public final class Nemesis {
 
     /** Schedules the faults. One whose time has passed is injected at once. */
     public void begin() {
+        site.world().observeIo(detector);
         for (int i = 0; i < faults.size(); i++) {
             int index = i;
             if (faults.get(i) instanceof Scheduled scheduled) {
@@ -95,7 +102,19 @@ public final class Nemesis {
         }
     }
 
+    /** Passes an event of a node to the faults that wait for a window. */
+    public void onEvent(String node, Event event) {
+        detector.onEvent(node, event);
+    }
+
+    private static RandomSource detailsOf(Scheduled fault) {
+        return new SeededRandom(fault.variant()).fork(fault.kind().id());
+    }
+
     private FaultOutcome awaitTarget(Scheduled fault) {
+        if (fault.target() instanceof Window window) {
+            return windows.await(fault, window, detailsOf(fault));
+        }
         var outcome = new FaultOutcome.Pending(FaultOutcome.skipped("its target did not exist at that time"));
         events.once(
                 () -> targets.machine(fault.target()).isPresent(),
@@ -105,7 +124,7 @@ public final class Nemesis {
     }
 
     private FaultOutcome inject(Scheduled fault, SimNode machine) {
-        RandomSource random = new SeededRandom(fault.variant()).fork(fault.kind().id());
+        RandomSource random = detailsOf(fault);
         long nanos = Nanos.ofMillis(fault.durationMs());
         return switch (fault.kind()) {
             case KILL -> node(machine).processes().kill(nanos, fault.timing());

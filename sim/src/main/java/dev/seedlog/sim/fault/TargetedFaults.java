@@ -92,6 +92,18 @@ final class TargetedFaults {
         }));
     }
 
+    /** Partitions a node from all other nodes, but not from clients, for a time. */
+    FaultOutcome isolate(int id, long nanos) {
+        SimNode node = server(id).node();
+        network().partitionFor(List.of(node), site.nodes().stream().filter(other -> other != node).toList(), nanos);
+        return site.episodes().begin(FaultKind.PARTITION, nanos, () -> {});
+    }
+
+    /** Resets the connections of a node with others. Bytes on their way are lost. */
+    void reset(int id, ProcessRole others) {
+        others(id, others).forEach(other -> network().reset(server(id).node(), other));
+    }
+
     /** Delays everything that a node sends to others for a time. */
     void delay(int id, ProcessRole others, long nanos) {
         others(id, others).forEach(other -> network().clog(server(id).node(), other, nanos));
@@ -133,7 +145,7 @@ final class TargetedFaults {
         return cluster.nodes().get(indexOf(id));
     }
 
-    private NodeFaults faultsOf(int id) {
+    NodeFaults faultsOf(int id) {
         return faults.get(indexOf(id));
     }
 

@@ -4,6 +4,7 @@ import dev.seedlog.env.event.AccessEvent;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.QuorumEvent;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataChange;
 import java.util.HashSet;
@@ -20,6 +21,8 @@ enum Routine {
     DELETIONS(event -> event instanceof LogEvent.Removal && !(event instanceof LogEvent.Compacted), 1, 1),
     SNAPSHOTS(QuorumEvent.BeganSnapshot.class::isInstance, 3, 1),
     ROLES(QuorumEvent.ChangedRole.class::isInstance, 6, 2),
+    VOTES(QuorumEvent.Voted.class::isInstance, 5, 2),
+    MOVE_STEPS(ReplicaEvent.AdvancedMove.class::isInstance, 5, 1),
     PERMISSIONS(event -> event instanceof MetadataChange.OfPermission || event.subject().equals(Subject.QUOTAS), 8, 4),
     REJECTIONS(AccessEvent.class::isInstance, 3, 1);
 

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.report;
 
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.Window;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +124,7 @@ public final class Totals {
 
     private final long[] counts = new long[Count.values().length];
     private final long[] faults = new long[FaultKind.values().length];
+    private final long[] windows = new long[Window.values().length];
     private final Map<String, Long> probes = new TreeMap<>();
     private final Map<String, Long> paths = new TreeMap<>();
 
@@ -136,6 +138,16 @@ public final class Totals {
     public Totals hit(FaultKind kind, long more) {
         faults[kind.ordinal()] += more;
         return this;
+    }
+
+    /** Counts a fault that has hit a node in a window. */
+    public void hit(Window window) {
+        windows[window.ordinal()]++;
+    }
+
+    /** The number of faults that have hit a node in a window. */
+    public long hits(Window window) {
+        return windows[window.ordinal()];
     }
 
     /** The number of faults of a kind that had an effect. */
@@ -167,6 +179,9 @@ public final class Totals {
         }
         for (int i = 0; i < faults.length; i++) {
             faults[i] += other.faults[i];
+        }
+        for (int i = 0; i < windows.length; i++) {
+            windows[i] += other.windows[i];
         }
         return addProbes(other.probes).addPaths(other.paths);
     }
@@ -201,6 +216,11 @@ public final class Totals {
         for (FaultKind kind : FaultKind.values()) {
             if (hits(kind) == 0) {
                 zeros.add(kind.id());
+            }
+        }
+        for (Window window : Window.values()) {
+            if (hits(window) == 0) {
+                zeros.add("a fault while a node " + window.action());
             }
         }
         return zeros;

@@ -1,9 +1,11 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.draw.Window;
 
 /**
  * Selects the seeds that can show the purpose of a compound fault: they have drawn it, and have enough nodes for it.
@@ -20,5 +22,11 @@ public final class DrawnFaults {
         boolean enough = ofQuorum ? plan.topology().members().stream()
                 .filter(each -> each.is(ProcessRole.CONTROLLER)).count() > 1 : plan.topology().replicas() > 1;
         return enough && plan.has(kind);
+    }
+
+    /** Whether a fault of a seed waits for a window. */
+    public static boolean aimsAt(Window window, long seed) {
+        return SwarmDraw.draw(seed).faults().stream()
+                .anyMatch(fault -> fault instanceof Fault.Scheduled scheduled && scheduled.target() == window);
     }
 }

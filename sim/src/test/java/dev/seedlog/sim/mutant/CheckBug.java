@@ -165,6 +165,12 @@ enum CheckBug {
     /** No budget of stored state rejects a request. */
     STATE_UNLIMITED("over-budget", VerdictOfSeed.NONE,
             Bug.in("machine.StateBudget", "admit/2", PlantedBugs.Nothing.class)),
+    /** A partition admits any number of producer ids. */
+    PRODUCERS_UNLIMITED("over-budget", VerdictOfSeed.NONE,
+            Bug.in("replica.leader.ProducerBudget", "rejectionOfNewProducer/1", PlantedBugs.Nothing.class)),
+    /** A fetch session accepts any epoch. */
+    ANY_SESSION_EPOCH("wrong-session-epoch", VerdictOfSeed.NONE,
+            Bug.in("replica.fetch.FetchSessions", "check/3", PlantedRequestBugs.AnySessionEpoch.class)),
     /** No connection is closed when memory is short, so each has a limit and the node has none. */
     NEVER_EVICTED("memory-exceeded", VerdictOfSeed.NONE,
             Bug.in("request.memory.MemoryBudget", "evict/1", PlantedBugs.Nothing.class)),

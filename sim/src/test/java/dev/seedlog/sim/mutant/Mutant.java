@@ -2,6 +2,7 @@ package dev.seedlog.sim.mutant;
 
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.draw.Window;
 import dev.seedlog.sim.fault.DrawnFaults;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,6 +57,10 @@ enum Mutant {
     /** A fetch session misses the change of an idle partition. */
     MOVE_FORGOTTEN(Bug.in("replica.fetch.SessionPartition", "wake/0", PlantedBugs.Nothing.class),
             new Trait(50, "no-progress")),
+    /** Recovery takes the files of an interrupted swap for leftovers, although the replaced segments are gone. */
+    SWAP_DISCARDED(Bug.in("log.recovery.LeftoverFiles", "completeSwaps/4", PlantedWindowBugs.SwapsDeleted.class),
+            new Trait(seed -> DrawnFaults.aimsAt(Window.COMPACTION, seed), 300, "replicas-differ", "lost-write",
+                    "no-progress")),
     /** The copy of a log for another log directory lacks the first batch of each read. */
     COPY_LACKS_BATCHES(Bug.in("log.PartitionLog", "appendAsFollower/3", PlantedBugs.BatchLeftOut.class),
             new Trait(100, "replicas-differ", "lost-write", "wrong-copy", "inconsistent-offsets", "lost-commit",

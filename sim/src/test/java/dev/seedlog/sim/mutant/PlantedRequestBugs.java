@@ -1,8 +1,9 @@
 package dev.seedlog.sim.mutant;
 
+import dev.seedlog.wire.ErrorCode;
 import net.bytebuddy.asm.Advice;
 
-/** Bugs that only requests of unusual versions show. */
+/** Bugs that only unusual requests show. */
 final class PlantedRequestBugs {
 
     private PlantedRequestBugs() {
@@ -16,6 +17,19 @@ final class PlantedRequestBugs {
         @Advice.OnMethodEnter
         static void enter(@Advice.Argument(value = 1, readOnly = false) short version) {
             version = 3;
+        }
+    }
+
+    /** Accepts a fetch with a wrong session epoch. */
+    static final class AnySessionEpoch {
+        private AnySessionEpoch() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) ErrorCode error) {
+            if (error == ErrorCode.INVALID_FETCH_SESSION_EPOCH) {
+                error = ErrorCode.NONE;
+            }
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.draw.Window;
 import dev.seedlog.sim.replay.BadPlanException;
 import dev.seedlog.sim.replay.OpenSeeds;
 import dev.seedlog.sim.replay.Run;
@@ -387,6 +388,9 @@ final class SimCommand implements Callable<Integer> {
         }
         for (FaultKind kind : FaultKind.values()) {
             out.println("  fault " + kind.id() + ": " + all.totals().hits(kind));
+        }
+        for (Window window : Window.values()) {
+            out.println("  faults while a node " + window.action() + ": " + all.totals().hits(window));
         }
         all.totals().paths().forEach((id, times) -> out.println("  forced " + id + ": " + times));
         all.totals().probes().forEach((id, times) -> out.println("  probe " + id + ": " + times));

@@ -7,6 +7,7 @@ import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.RarePaths;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.draw.Window;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.SeedResult;
@@ -49,6 +50,7 @@ class SimCommandTest {
         for (FaultKind kind : FaultKind.values()) {
             totals.hit(kind, kind == FaultKind.POWER_CUT && seed >= 1000 && seed < 2000 ? 0 : 1);
         }
+        List.of(Window.values()).forEach(totals::hit);
         RarePaths.ofThisBuild().never(totals.paths(), totals.probes())
                 .forEach(id -> totals.addProbes(Map.of(id, seed >= 2000
                         && id.equals("log.producer.duplicate") ? 0L : 1L)).addPaths(Map.of(id, 1L)));

@@ -33,7 +33,7 @@ final class HostileClient {
 
     /** Aims new connections at the leader of the denied topic. Returns false if it is unknown. */
     boolean chooseBroker() {
-        HostPort leader = topics.findLeader();
+        HostPort leader = topics.findLeader(HostileTopics.DENIED);
         broker = leader == null ? broker : leader;
         return leader != null;
     }
@@ -57,7 +57,12 @@ final class HostileClient {
 
     /** Opens a connection of a super user to the same broker. It may receive the denied topic. */
     HostileConnection connectAsSuperUser() {
-        return new HostileConnection(env, broker, workload.recorder(), true);
+        return connectAsSuperUser(broker);
+    }
+
+    /** Opens a connection of a super user to any broker. */
+    HostileConnection connectAsSuperUser(HostPort address) {
+        return new HostileConnection(env, address, workload.recorder(), true);
     }
 
     HostileTopics topics() {

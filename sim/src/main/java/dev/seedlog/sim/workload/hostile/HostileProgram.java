@@ -45,6 +45,8 @@ public final class HostileProgram implements NodeProgram {
         actions.add(new StalledFrames());
         actions.add(new StalledLogins());
         actions.add(new UnreadResponses());
+        actions.add(new WrongSessionEpoch());
+        actions.add(new ProducerFlood());
         return actions;
     }
 

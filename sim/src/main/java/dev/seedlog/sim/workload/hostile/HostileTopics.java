@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,17 @@ final class HostileTopics {
                             cluster.want(List.of(ALLOWED, DENIED.topic()));
                             appendSecret(then);
                         })));
+    }
+
+    /** Creates a topic with one partition, and deletes it after a time, even if the faults have ended by then. */
+    void createTemporary(String topic, long lifetimeMs, Runnable then) {
+        call(TopicCalls.create(topic, 1, workload.plan().topics().get(0).replicas(), Map.of()), () -> {
+            cluster.want(List.of(topic));
+            env.timers().create("hostile deletion", () -> repeat(TopicCalls.delete(topic),
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, () -> false,
+                    () -> cluster.forget(List.of(topic)))).startIn(Nanos.ofMillis(lifetimeMs));
+            then.run();
+        });
     }
 
     private static List<AclBinding> acls() {
@@ -118,6 +130,10 @@ final class HostileTopics {
 
     /** Repeats a call of the super user until it succeeds or the faults end. */
     <T> void call(AdminCall<T> call, Runnable then) {
+        repeat(call, ErrorCode.TOPIC_ALREADY_EXISTS, workload::ending, then);
+    }
+
+    private <T> void repeat(AdminCall<T> call, ErrorCode alreadyDone, BooleanSupplier givesUp, Runnable then) {
         admin.call(call, new AdminListener<T>() {
             @Override
             public void onDone(@Nullable T result) {
@@ -126,10 +142,11 @@ final class HostileTopics {
 
             @Override
             public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
-                if (error == ErrorCode.TOPIC_ALREADY_EXISTS) {
+                if (error == alreadyDone) {
                     then.run();
-                } else if (!workload.ending()) {
-                    env.timers().create("hostile retry", () -> call(call, then)).startIn(Nanos.ofSeconds(1));
+                } else if (!givesUp.getAsBoolean()) {
+                    env.timers().create("hostile retry", () -> repeat(call, alreadyDone, givesUp, then))
+                            .startIn(Nanos.ofSeconds(1));
                 }
             }
         });
@@ -140,10 +157,10 @@ final class HostileTopics {
         return cluster.view().topicId(topic);
     }
 
-    /** The address of the denied topic's leader. Also refreshes the metadata for the next call. */
-    @Nullable HostPort findLeader() {
+    /** The address of a partition's leader. Also refreshes the metadata for the next call. */
+    @Nullable HostPort findLeader(TopicPartition partition) {
         cluster.requestMetadata();
-        return cluster.view().broker(leaderId(DENIED));
+        return cluster.view().broker(leaderId(partition));
     }
 
     /** A partition of the allowed topic; if possible, one with the same leader as the denied topic. */

@@ -31,13 +31,14 @@ public final class StateFlood implements HostileAction {
     /** Later versions first return a member id. */
     private static final short JOIN_VERSION = 3;
 
-    /** Adds the limits that this action expects to the settings of the nodes. */
+    /** Adds the limits that the floods expect to the settings of the nodes. */
     public static void configure(Map<String, String> node) {
         node.put("delegation.token.secret.key", "secret");
         node.put("seedlog.metadata.max.bytes", String.valueOf(OWNER_SHARES * OWNER_TOKEN_BYTES));
         node.put("seedlog.broker.max.replicas", String.valueOf(MAX_REPLICAS));
         node.put("seedlog.group.state.max.bytes", String.valueOf(GROUP_BYTES));
         node.put("seedlog.transaction.state.max.bytes", String.valueOf(TRANSACTION_BYTES));
+        node.put("seedlog.producer.state.max.bytes", String.valueOf(ProducerFlood.MAX_BYTES));
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *
  * @param client its client settings
  * @param meanPauseNanos the mean time between two actions
- * @param actions the possible actions
+ * @param actions the possible actions; a repeated one is drawn more often
  * @param shape the nodes
  * @param initialVersion the initial metadata version
  */

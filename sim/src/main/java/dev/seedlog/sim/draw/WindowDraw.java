@@ -1,0 +1,81 @@
+package dev.seedlog.sim.draw;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.draw.Fault.Scheduled;
+import dev.seedlog.sim.draw.Fault.Timing;
+import dev.seedlog.sim.workload.plan.MemberPlan;
+import dev.seedlog.sim.workload.plan.TopicPlan;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Draws the faults that wait for a {@link Window}. Each window has a random stream of its own. */
+final class WindowDraw {
+
+    private static final int COMMON_PERCENT = 20;
+    private static final int RARE_PERCENT = 60;
+    private static final int MAX_FAULTS = 3;
+    private static final int MAX_DOWN_MS = 3_000;
+    /** Longer than the fetch timeout of the quorum, so that another controller is elected. */
+    private static final int CONTROLLER_ISOLATION_MS = 4_000;
+    /** Longer than the session of a broker, so that another coordinator is elected. */
+    private static final int BROKER_ISOLATION_MS = 11_000;
+
+    private WindowDraw() {
+    }
+
+    /** The plan with faults in some of the windows that it has. */
+    static Plan addTo(Plan plan, RandomSource streams) {
+        List<Fault> faults = new ArrayList<>(plan.faults());
+        for (Window window : Window.values()) {
+            RandomSource random = streams.fork(window.name());
+            if (has(plan, window) && random.nextInt(100) < percent(window)) {
+                for (int left = 1 + random.nextInt(MAX_FAULTS); left > 0; left--) {
+                    faults.add(fault(plan, window, random));
+                }
+            }
+        }
+        faults.sort(Comparator.comparingInt(fault -> fault instanceof Scheduled scheduled ? scheduled.atMs() : -1));
+        return plan.withFaults(faults);
+    }
+
+    private static boolean has(Plan plan, Window window) {
+        WorkloadPlan work = plan.workload();
+        return switch (window) {
+            case METADATA_APPEND, CHECKPOINT, QUORUM_STATE -> true;
+            case GROUP_APPEND -> work.has(MemberPlan.class) || work.has(TransactionPlan.Pipeline.class);
+            case TRANSACTION_APPEND -> work.has(TransactionPlan.Writer.class);
+            case VOTERS_APPEND -> plan.topology().changingVoters();
+            case SNAPSHOT -> plan.settings().node().containsKey(SwarmDraw.SNAPSHOT_BYTES);
+            case COMPACTION -> work.topics().stream().anyMatch(TopicPlan::compacted);
+            default -> plan.settings().logDirs().size() > 1;
+        };
+    }
+
+    /** A window that few plans have is drawn in more of them. */
+    private static int percent(Window window) {
+        return switch (window) {
+            case TRANSACTION_APPEND, VOTERS_APPEND, SNAPSHOT, COMPACTION -> RARE_PERCENT;
+            case METADATA_APPEND, CHECKPOINT, QUORUM_STATE, GROUP_APPEND -> COMMON_PERCENT;
+            default -> 2 * COMMON_PERCENT;
+        };
+    }
+
+    private static Scheduled fault(Plan plan, Window window, RandomSource random) {
+        // The last quarter of the run is left for the wait.
+        int atMs = random.nextInt((int) Nanos.toMillis(plan.settings().durationNanos()) / 4 * 3);
+        int variant = random.nextInt(FaultDraw.VARIANTS);
+        int downMs = FaultDraw.mostlyShortMs(random, MAX_DOWN_MS);
+        boolean isOfQuorum = window.isOfMetadataLog();
+        int replicas = isOfQuorum ? plan.topology().nodes().controllers().size() : plan.topology().replicas();
+        if (window.endsWithCommit() && replicas > 1 && random.nextInt(2) == 0) {
+            int isolationMs = downMs + (isOfQuorum ? CONTROLLER_ISOLATION_MS : BROKER_ISOLATION_MS);
+            return new Scheduled(FaultKind.PARTITION, window, atMs, isolationMs, Timing.AT_ONCE, variant);
+        }
+        FaultKind kind = random.nextInt(4) == 0 ? FaultKind.KILL : FaultKind.POWER_CUT;
+        return new Scheduled(kind, window, atMs, downMs, Timing.AT_ONCE, variant);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.LogEvent;
+import dev.seedlog.env.event.QuorumEvent;
+import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.raft.QuorumStateFile;
+import dev.seedlog.raft.SnapshotId;
+import dev.seedlog.raft.message.MetadataPartition;
+import dev.seedlog.replica.MoveState;
+import dev.seedlog.sim.draw.Target;
+import dev.seedlog.sim.draw.Window;
+import dev.seedlog.simworld.IoObserver;
+import dev.seedlog.simworld.WorldObserver;
+import java.util.Map;
+
+/** Detects from the writes and the events of nodes when one of them enters a {@link Window}. */
+final class WindowDetector implements IoObserver, WorldObserver {
+
+    private static final Map<String, Window> APPENDS = Map.of(InternalTopics.CONSUMER_OFFSETS, Window.GROUP_APPEND,
+            InternalTopics.TRANSACTION_STATE, Window.TRANSACTION_APPEND, MetadataPartition.TOPIC,
+            Window.METADATA_APPEND);
+
+    /** Receives the windows in the middle of a turn, before any of its output has left the node. */
+    interface Listener {
+        /** Whether any window is of interest now. */
+        boolean isWaiting();
+
+        void onEntered(Window window, String node);
+    }
+
+    private final TargetResolver targets;
+    private final Listener listener;
+
+    WindowDetector(TargetResolver targets, Listener listener) {
+        this.targets = targets;
+        this.listener = listener;
+    }
+
+    @Override
+    public void onWrite(String node, String path) {
+        if (!listener.isWaiting()) {
+            return;
+        }
+        if (path.endsWith(LogFileNames.LOG)) {
+            onAppend(node, path.substring(0, path.lastIndexOf('/')));
+        } else {
+            onReplace(node, path);
+        }
+    }
+
+    private void onAppend(String node, String directory) {
+        String name = directory.substring(directory.lastIndexOf('/') + 1);
+        // After a move, an open segment still has the path of the copy.
+        TopicPartition partition = name.endsWith(LogFileNames.FUTURE_DIRECTORY) ? LogFileNames.copiedPartitionOf(name)
+                : LogFileNames.partitionOf(name);
+        Window window = partition == null ? null : APPENDS.get(partition.topic());
+        if (partition != null && window != null) {
+            Target leader = window == Window.METADATA_APPEND ? Target.ACTIVE_CONTROLLER
+                    : new Target.Leader(partition.topic(), partition.partition());
+            if (targets.machine(leader).filter(machine -> machine.name().equals(node)).isPresent()) {
+                listener.onEntered(window, node);
+            }
+        }
+    }
+
+    @Override
+    public void onReplace(String node, String path) {
+        if (path.endsWith("-checkpoint" + LogFileNames.TEMPORARY)) {
+            listener.onEntered(Window.CHECKPOINT, node);
+        } else if (path.endsWith(QuorumStateFile.TEMPORARY_NAME)) {
+            listener.onEntered(Window.QUORUM_STATE, node);
+        } else if (path.endsWith(SnapshotId.PART_SUFFIX)) {
+            listener.onEntered(Window.SNAPSHOT, node);
+        } else if (path.endsWith(LogFileNames.CLEANED) || path.endsWith(LogFileNames.SWAP)) {
+            listener.onEntered(Window.COMPACTION, node);
+        }
+    }
+
+    @Override
+    public void onEvent(String node, Event event) {
+        if (event instanceof QuorumEvent.AppendedVoters) {
+            listener.onEntered(Window.VOTERS_APPEND, node);
+        } else if (event instanceof LogEvent.Compacted) {
+            listener.onEntered(Window.COMPACTION, node);
+        } else if (event instanceof ReplicaEvent.BeganMove) {
+            listener.onEntered(windowOf(MoveState.PREPARING), node);
+        } else if (event instanceof ReplicaEvent.AdvancedMove move) {
+            listener.onEntered(windowOf((MoveState) move.state()), node);
+        }
+    }
+
+    private static Window windowOf(MoveState state) {
+        return switch (state) {
+            case PREPARING -> Window.MOVE_PREPARING;
+            case COPYING -> Window.MOVE_COPYING;
+            case ASSIGNING -> Window.MOVE_ASSIGNING;
+            case REPLACING -> Window.MOVE_REPLACING;
+            case DELETING -> Window.MOVE_RENAMED;
+            case DONE -> Window.MOVE_DELETED;
+        };
+    }
+}

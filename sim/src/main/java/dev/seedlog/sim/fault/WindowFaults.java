@@ -1,0 +1,124 @@
+package dev.seedlog.sim.fault;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.Fault.Scheduled;
+import dev.seedlog.sim.draw.Window;
+import dev.seedlog.sim.report.Note;
+import dev.seedlog.sim.report.Totals;
+import dev.seedlog.simworld.WorldObserver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Injects the faults that wait for a {@link Window}. A crash in the middle of the turn would hide a response that is
+ * sent too early. So most faults first hold the window open: the node runs on, but cannot flush or replicate.
+ */
+final class WindowFaults implements WindowDetector.Listener {
+
+    private static final long HOLD_NANOS = Nanos.ofMillis(100);
+
+    private final ServerCluster cluster;
+    private final ClusterEvents events;
+    private final TargetedFaults steps;
+    private final Totals totals;
+    private final WorldObserver timeline;
+    private final List<Waiting> waiting = new ArrayList<>();
+    /** The nodes that a fault is about to hit. Other faults keep waiting. */
+    private final Set<String> claimed = new TreeSet<>();
+
+    /** A fault whose time has come. */
+    private static final class Waiting {
+        private final Scheduled fault;
+        private final Window window;
+        private final boolean holdsWindow;
+        private final FaultOutcome.Pending outcome =
+                new FaultOutcome.Pending(FaultOutcome.skipped("no node did that before the faults ended"));
+        private int turnsToSkip;
+
+        private Waiting(Scheduled fault, Window window, RandomSource random) {
+            this.fault = fault;
+            this.window = window;
+            this.turnsToSkip = fault.variant() == 0 ? 0 : random.nextInt(window.turns());
+            this.holdsWindow = window.endsWithCommit() || random.nextInt(2) == 0;
+        }
+    }
+
+    WindowFaults(ServerCluster cluster, ClusterEvents events, TargetedFaults steps, Totals totals,
+            WorldObserver timeline) {
+        this.cluster = cluster;
+        this.events = events;
+        this.steps = steps;
+        this.totals = totals;
+        this.timeline = timeline;
+    }
+
+    /** Lets a fault wait for its window until the faults end. */
+    FaultOutcome await(Scheduled fault, Window window, RandomSource random) {
+        Waiting added = new Waiting(fault, window, random);
+        waiting.add(added);
+        return added.outcome;
+    }
+
+    @Override
+    public boolean isWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    @Override
+    public void onEntered(Window window, String node) {
+        Waiting first = waiting.stream().filter(each -> each.window == window).findFirst().orElse(null);
+        if (first == null || !claimed.add(node)) {
+            return;
+        }
+        if (first.turnsToSkip-- > 0) {
+            // All writes of a turn count as one.
+            events.in(0, () -> claimed.remove(node));
+            return;
+        }
+        waiting.remove(first);
+        cluster.nodes().stream().filter(server -> server.node().name().equals(node))
+                .forEach(server -> events.in(0, () -> begin(first, server)));
+    }
+
+    private void begin(Waiting due, ServerNode server) {
+        timeline.onEvent(server.node().name(),
+                new Note(Subject.THIS_NODE, due.fault.kind().id() + " is due: the node " + due.window.action()));
+        if (!due.holdsWindow) {
+            hit(due, server);
+            return;
+        }
+        // The hold outlasts the fault, so that nothing slips through between the two.
+        long holdNanos = HOLD_NANOS + 1;
+        steps.faultsOf(server.id()).disk().stick(holdNanos);
+        if (due.window.endsWithCommit() && cluster.nodes().size() > 1) {
+            ProcessRole replicas = due.window.isOfMetadataLog() ? ProcessRole.CONTROLLER : ProcessRole.BROKER;
+            steps.cutOff(server.id(), replicas, holdNanos);
+            // The blocked links would otherwise deliver the append later.
+            events.in(HOLD_NANOS, () -> steps.reset(server.id(), replicas));
+        }
+        events.in(HOLD_NANOS, () -> hit(due, server));
+    }
+
+    private void hit(Waiting due, ServerNode server) {
+        claimed.remove(server.node().name());
+        if (!server.node().running()) {
+            due.outcome.set(FaultOutcome.DOWN);
+            return;
+        }
+        long nanos = Nanos.ofMillis(due.fault.durationMs());
+        ProcessFaults process = steps.faultsOf(server.id()).processes();
+        due.outcome.set(switch (due.fault.kind()) {
+            case KILL -> process.kill(nanos, due.fault.timing());
+            case POWER_CUT -> process.cutPower(nanos, due.fault.timing());
+            default -> steps.isolate(server.id(), nanos);
+        });
+        totals.hit(due.window);
+    }
+}
