@@ -115,7 +115,8 @@ final class LogTruncation {
         full = removesAll || full && state == State.LOWERING;
         log.truncations++;
         log.context.probes().report(LOGGER,
-                new LogEvent.Truncated(log.partition, log.logEndOffset, endOffset, log.highWatermark));
+                endOffset > log.logEndOffset ? new LogEvent.SkippedAhead(log.partition, log.logEndOffset, endOffset)
+                        : new LogEvent.Truncated(log.partition, log.logEndOffset, endOffset, log.highWatermark));
         truncated.onTruncating(endOffset);
         log.logEndOffset = endOffset;
         log.logStartOffset = Math.min(startOffset, endOffset);

@@ -134,6 +134,7 @@ public final class MetadataLoader {
         if (delta != null) {
             changed = false;
             observer.follows(driver.settings().nodeId(), appliedOffset(), delta.after());
+            observer.publishes(driver.settings().nodeId(), delta);
             listener.onMetadata(delta.after(), delta);
         }
     }

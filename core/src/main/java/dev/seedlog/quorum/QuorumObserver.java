@@ -1,6 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.record.RecordBatch;
 
@@ -40,6 +41,10 @@ public interface QuorumObserver {
      * A node has applied the metadata up to an offset. Called for each batch, because a later one may revert a change.
      */
     default void follows(int nodeId, long appliedOffset, MetadataImage image) {
+    }
+
+    /** A node passes a change of the metadata to its replicas and coordinators. */
+    default void publishes(int nodeId, MetadataDelta delta) {
     }
 
     /**

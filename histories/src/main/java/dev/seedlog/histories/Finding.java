@@ -25,7 +25,7 @@ public record Finding(String subject, Violation earliest, int count, long lowest
             case "lost-write" -> "lost " + counted("acknowledged record");
             case "hole" -> "lost " + counted("record") + " but not those behind";
             case "duplicate" -> "has " + counted("record") + " twice";
-            case "inconsistent-offsets" -> "showed different records at " + counted("offset");
+            case "inconsistent-offsets" -> "showed a second record at an offset " + counted("time");
             case "offset-out-of-range" -> "rejected a valid position " + counted("time");
             case "nonmonotonic-latest" -> "returned a lower end offset than before " + counted("time");
             case "G1a" -> "showed " + counted("record") + " that it had rejected";

@@ -39,6 +39,15 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
+    /** The log was emptied, and continues at a later offset: that of a snapshot, or the start of its source. */
+    record SkippedAhead(TopicPartition partition, long fromOffset, long toOffset) implements LogEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: emptied its log, which ended at offset {}, to start at {}", partition, fromOffset,
+                    toOffset);
+        }
+    }
+
     /** A truncation has set aside records of an earlier process, which may be committed. */
     record SetAsideUncertain(TopicPartition partition, long firstOffset, long lastOffset, String directory)
             implements LogEvent {

@@ -17,7 +17,11 @@ public record Subject(Kind kind, String name) implements Comparable<Subject> {
 
         /** The name in reports, such as {@code transactional id}. */
         public String word() {
-            return this == ACLS ? "ACLs" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            return switch (this) {
+                case ACLS -> "ACLs";
+                case PRODUCER -> "producer id";
+                default -> name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            };
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.cluster;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.quorum.QuorumObserver;
@@ -68,6 +69,11 @@ public final class CommittedMetadata implements QuorumObserver {
             onNewer.forEach(each -> each.accept(before, image));
         }
         observers.forEach(each -> each.follows(nodeId, appliedOffset, image));
+    }
+
+    @Override
+    public void publishes(int nodeId, MetadataDelta delta) {
+        observers.forEach(each -> each.publishes(nodeId, delta));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.hostile.HostileProgram;
 import dev.seedlog.sim.workload.hostile.HostileUser;
+import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.sim.workload.operator.DirectoryMover;
 import dev.seedlog.sim.workload.quota.QuotaProgram;
 import dev.seedlog.sim.workload.security.GuestProgram;
@@ -22,7 +23,7 @@ public enum OptionalClient {
     GUEST(GuestUser.NAME),
     /** Changes a password, with an authorizer. */
     PASSWORD(PasswordProgram.NAME),
-    /** Attacks the brokers, with an authorizer. */
+    /** Attacks the brokers, with an authorizer and the limits of {@link StateFlood}. */
     HOSTILE(HostileUser.NAME),
     /** Changes quotas. */
     QUOTA(QuotaProgram.NAME),
@@ -60,7 +61,8 @@ public enum OptionalClient {
     private boolean isIn(Plan plan) {
         return switch (this) {
             case TOPIC_USER -> plan.topology().roles() != null;
-            case GUEST, PASSWORD, HOSTILE -> plan.settings().node().containsKey(RunSettings.AUTHORIZER);
+            case HOSTILE -> GUEST.isIn(plan) && StateFlood.isConfigured(plan.settings().node());
+            case GUEST, PASSWORD -> plan.settings().node().containsKey(RunSettings.AUTHORIZER);
             case QUOTA -> plan.settings().node().containsKey(RunSettings.QUOTA_WINDOWS);
             case DIRECTORY_MOVER -> plan.settings().logDirs().size() > 1;
         };

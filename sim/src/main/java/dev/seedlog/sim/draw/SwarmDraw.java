@@ -92,6 +92,11 @@ public final class SwarmDraw {
             StateFlood.configure(node);
         }
         drawDeleteRetention(root.fork("delete retention"), plan, mix, node);
+        RandomSource moves = root.fork("throttled moves");
+        if (plan.settings().logDirs().size() > 1 && moves.nextInt(2) == 0) {
+            // A slow move meets elections and truncations.
+            node.put("replica.alter.log.dirs.io.max.bytes.per.second", String.valueOf(100 + moves.nextInt(1_000)));
+        }
         drawTurnBudget(root.fork("turn budget"), node);
         if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
             // With two windows, clients accumulate the unused quota of a second.

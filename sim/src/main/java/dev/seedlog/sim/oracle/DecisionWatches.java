@@ -33,6 +33,7 @@ final class DecisionWatches implements IoObserver {
         apis.addAll(CoordinatorPromises.APIS);
         apis.addAll(ControllerPromises.APIS);
         cluster.metadata().observe(replay);
+        cluster.metadata().observe(snapshots);
         world.observeIo(new WireTap(world, apis, this::onSent));
         world.observeIo(this);
     }

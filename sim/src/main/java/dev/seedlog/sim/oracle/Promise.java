@@ -28,6 +28,10 @@ record Promise(Subject subject, String fact) {
         return new Promise(producer, isCommit ? "the commit" : "the abort");
     }
 
+    static Promise marker(Subject producer, TopicPartition partition) {
+        return new Promise(producer, "the marker in " + partition);
+    }
+
     static Promise offset(Subject group, TopicPartition partition, long offset) {
         return new Promise(group, "offset " + offset + " in " + partition);
     }
@@ -45,6 +49,8 @@ record Promise(Subject subject, String fact) {
             if (step.state().isPrepared()) {
                 kept.add(outcome(step.producer(), step.state() == TransactionState.PREPARE_COMMIT));
             }
+        } else if (event instanceof RecordEvent.Marker marker) {
+            kept.add(marker(marker.producer(), marker.partition()));
         } else if (event instanceof RecordEvent.OffsetCommitted commit) {
             kept.add(offset(commit.subject(), commit.partition(), commit.offset()));
         } else if (event instanceof RecordEvent.Assigned assigned) {

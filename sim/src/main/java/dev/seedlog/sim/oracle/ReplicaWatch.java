@@ -98,6 +98,11 @@ public final class ReplicaWatch implements LogObserver {
         observers.add(observer);
     }
 
+    /** Whether the observers get the records of a topic in the turn that commits them. Others may lag. */
+    static boolean isReadAtOnce(String topic, Recorder recorder) {
+        return COORDINATOR_TOPICS.contains(topic) || recorder.isTransactional(topic);
+    }
+
     @Override
     public void leads(SimNode node, Uuid topicId, String directory, int leaderEpoch) {
         change(node, topicId, directory).electedInEpoch = leaderEpoch;
@@ -165,7 +170,7 @@ public final class ReplicaWatch implements LogObserver {
         }
         CommittedLog log = log(topicId, partition);
         if (highWatermark > log.maxHighWatermark) {
-            if (COORDINATOR_TOPICS.contains(partition.topic()) && node.disk().isDirectory(directory)) {
+            if (isReadAtOnce(partition.topic(), recorder) && node.disk().isDirectory(directory)) {
                 // The responses that have waited for these records are judged next.
                 ReplicaLog.forEachRecord(node.disk(), directory, log.maxHighWatermark,
                         passOn(node, topicId, partition, highWatermark));

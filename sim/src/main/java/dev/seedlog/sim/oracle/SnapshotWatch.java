@@ -1,8 +1,15 @@
 package dev.seedlog.sim.oracle;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.ClusterChanges;
+import dev.seedlog.metadata.MetadataChange;
+import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataReplayException;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.oracle.MetadataReplay.State;
@@ -15,12 +22,29 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Checks each snapshot that a node has written or fetched: it equals the replay of the committed log up to its offset.
  */
-record SnapshotWatch(MetadataReplay replay, Recorder recorder) {
+record SnapshotWatch(MetadataReplay replay, Recorder recorder) implements QuorumObserver {
+
+    /** A node that catches up by a snapshot has no records that name the changes, and must find them all. */
+    @Override
+    public void publishes(int nodeId, MetadataDelta delta) {
+        ClusterChanges.forEachChange(delta.before(), delta.after(), change -> {
+            boolean isListed = change instanceof MetadataChange.OfPartition of
+                    ? delta.partitions().contains(new TopicPartitionId(
+                            requireNonNull(delta.after().topics().topic(of.partition().topic())).id(),
+                            of.partition().partition()))
+                    : delta.brokers().contains(((MetadataChange.OfBroker) change).brokerId());
+            if (!isListed) {
+                recorder.broken("wrong-snapshot", Scope.of(Subject.METADATA_LOG), "the metadata delta of node " + nodeId
+                        + " leaves out a change of " + change.subject() + ": " + change.summary());
+            }
+        });
+    }
 
     /** Checks a file that has just got its name, if it is a snapshot. */
     void onRenamed(ServerNode server, String path) {
@@ -50,7 +74,8 @@ record SnapshotWatch(MetadataReplay replay, Recorder recorder) {
         }
         return Stream.concat(expected.keySet().stream(), found.keySet().stream())
                 .filter(name -> !Objects.equals(expected.get(name), found.get(name))).findFirst()
-                .map(name -> "differs in " + name + ": it has " + found.getOrDefault(name, "nothing")
+                .map(name -> "differs in " + name.stream().map(String::valueOf).collect(Collectors.joining(" "))
+                        + ": it has " + found.getOrDefault(name, "nothing")
                         + ", and the committed log has " + expected.getOrDefault(name, "nothing"));
     }
 
@@ -62,7 +87,8 @@ record SnapshotWatch(MetadataReplay replay, Recorder recorder) {
                 (kind, map) -> map.forEach((key, value) -> all.put(List.of(kind, key), value));
         all.put(List.of("epoch"), state.epoch());
         all.put(List.of("kraft.version"), state.kraftVersion());
-        all.put(List.of("voters"), state.voters());
+        all.put(List.of("voters"), state.voters().voters().stream().map(voter -> voter.key().id()).toList());
+        state.voters().voters().forEach(voter -> all.put(List.of("voter", voter.key().id()), voter));
         all.put(List.of("next producer id"), image.nextProducerId());
         add.accept("feature", image.features().finalized());
         add.accept("broker", image.cluster().brokers());

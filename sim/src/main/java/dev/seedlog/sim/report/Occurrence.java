@@ -63,6 +63,6 @@ final class Occurrence {
 
     Line line() {
         return new Line(nanos(), node(), first.text() + (hasOthers ? ", and others" : "")
-                + (isLoss() ? ", " + lostRecords + " fewer than before" : ""), times);
+                + (isLoss() ? " (log shorter by " + lostRecords + ")" : ""), times);
     }
 }

@@ -22,7 +22,7 @@ public sealed interface RecordEvent extends Event.Summarized {
             implements OfTransaction {
         @Override
         public String summary() {
-            return state + ", producer id " + producer.name() + (partitions.isEmpty() ? "" : ", " + partitions);
+            return state + ", " + producer + (partitions.isEmpty() ? "" : ", " + partitions);
         }
     }
 
@@ -31,7 +31,7 @@ public sealed interface RecordEvent extends Event.Summarized {
             implements OfTransaction {
         @Override
         public String summary() {
-            return (isCommit ? "commit" : "abort") + " marker of producer id " + producer.name() + " in " + partition
+            return (isCommit ? "commit" : "abort") + " marker of " + producer + " in " + partition
                     + " at offset " + offset;
         }
     }
@@ -42,7 +42,7 @@ public sealed interface RecordEvent extends Event.Summarized {
         @Override
         public String summary() {
             return "committed offset " + offset + " of " + partition
-                    + (producer == null ? "" : " in a transaction of producer id " + producer.name());
+                    + (producer == null ? "" : " in a transaction of " + producer);
         }
     }
 

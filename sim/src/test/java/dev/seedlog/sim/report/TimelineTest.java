@@ -124,7 +124,7 @@ class TimelineTest {
 
         Excerpt excerpt = explain(Scope.of(A0), 300, 300);
 
-        assertTrue(texts(excerpt).contains(LEADS.replace('9', '2') + ", 7 fewer than before"), excerpt.toString());
+        assertTrue(texts(excerpt).contains(LEADS.replace('9', '2') + " (log shorter by 7)"), excerpt.toString());
         assertEquals(40, excerpt.events().size());
         assertEquals(200 - 1 - 40, excerpt.omitted());
     }

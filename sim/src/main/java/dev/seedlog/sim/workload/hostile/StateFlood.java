@@ -13,6 +13,7 @@ import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -39,6 +40,13 @@ public final class StateFlood implements HostileAction {
         node.put("seedlog.group.state.max.bytes", String.valueOf(GROUP_BYTES));
         node.put("seedlog.transaction.state.max.bytes", String.valueOf(TRANSACTION_BYTES));
         node.put("seedlog.producer.state.max.bytes", String.valueOf(ProducerFlood.MAX_BYTES));
+    }
+
+    /** Whether the settings of the nodes have these limits. */
+    public static boolean isConfigured(Map<String, String> node) {
+        Map<String, String> limits = new TreeMap<>();
+        configure(limits);
+        return node.entrySet().containsAll(limits.entrySet());
     }
 
     @Override
