@@ -182,7 +182,7 @@ public final class DamagedRanges {
         for (DamagedRange range : ranges) {
             Segment segment = segmentOf(range);
             if (range.isHole() && segment != null) {
-                context.probes().report(LOGGER, new RepairEvent.GaveUpRange(partition, range.toString()));
+                context.probes().report(LOGGER, new RepairEvent.SkipsRange(partition, range.toString()));
                 segment.damage().remove(range);
                 segment.forgetOffsets();
                 boolean isAtStart = range.startOffset() <= startOffset && segment.sizeBytes() == 0;

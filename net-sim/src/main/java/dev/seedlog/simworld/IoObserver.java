@@ -21,6 +21,10 @@ public interface IoObserver {
     default void onRead(long connection, boolean byOpener, int lengthBytes) {
     }
 
+    /** Both ends of a connection are closed. This may be reported more than once. */
+    default void onClosed(long connection) {
+    }
+
     /** A node writes to a file. */
     default void onWrite(String node, String path) {
     }

@@ -16,6 +16,12 @@ record IoObserverPair(IoObserver first, IoObserver second) implements IoObserver
     }
 
     @Override
+    public void onClosed(long connection) {
+        first.onClosed(connection);
+        second.onClosed(connection);
+    }
+
+    @Override
     public void onWrite(String node, String path) {
         first.onWrite(node, path);
         second.onWrite(node, path);

@@ -198,7 +198,7 @@ final class SimConnection implements Connection, Endpoint {
     @Override
     public void close(CloseReason why) {
         if (state != State.CLOSED) {
-            state = State.CLOSED;
+            becomeClosed();
             queue.clear();
             touch();
         }
@@ -332,7 +332,7 @@ final class SimConnection implements Connection, Endpoint {
             sendEnd(true);
             closedByOthers(queue.failure());
         } else if (state == State.DRAINING && queue.isEmpty()) {
-            state = State.CLOSED;
+            becomeClosed();
             sendEnd(false);
         } else if (refused && queue.sizeBytes() <= options.queueLimitBytes() / 2) {
             refused = false;
@@ -464,7 +464,7 @@ final class SimConnection implements Connection, Endpoint {
             return;
         }
         boolean heard = state != State.DRAINING && !draining && handler != null;
-        state = State.CLOSED;
+        becomeClosed();
         endSent = true;
         queue.clear();
         unread.clear();
@@ -477,7 +477,7 @@ final class SimConnection implements Connection, Endpoint {
 
     @Override
     public void processExited() {
-        state = State.CLOSED;
+        becomeClosed();
         queue.clear();
         sendEnd(!unread.isEmpty());
     }
@@ -496,10 +496,17 @@ final class SimConnection implements Connection, Endpoint {
     }
 
     private void die(RandomSource chance) {
-        state = State.CLOSED;
+        becomeClosed();
         queue.clear();
         if (peer != null && Draws.chance(chance, LOSE_IN_FLIGHT_PERMILLE)) {
             peer.incomingLost = true;
+        }
+    }
+
+    private void becomeClosed() {
+        state = State.CLOSED;
+        if (peer != null && peer.state == State.CLOSED) {
+            context.ioObserver().onClosed(Math.min(id, peer.id));
         }
     }
 

@@ -31,8 +31,10 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,8 @@ final class ClusterRun {
     final ClientMachines clients;
     final Timeline timeline;
     final ClusterOracle oracle;
+    /** The nodes whose exits the test expects. */
+    final Set<ServerNode> mayExit = new HashSet<>();
     private final Nemesis nemesis;
     private boolean hasFaults;
 
@@ -74,7 +78,7 @@ final class ClusterRun {
         }
         nemesis.onEvent(node, event);
         if (hasFaults && event instanceof MachineEvent.End) {
-            servers.named(node).ifPresent(nemesis::onEnded);
+            servers.named(node).filter(server -> !mayExit.contains(server)).ifPresent(nemesis::onEnded);
         }
     }
 

@@ -37,6 +37,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -102,7 +103,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
         /**
          * Adds faults in the words of a plan, such as {@code kill the leader of orders-0 at 5 s for 3 s}. The nemesis
-         * injects them within the fault budget, and restarts the nodes.
+         * injects them within the fault budget, and restarts the nodes. A fault that misses fails the test.
          *
          * @throws IllegalArgumentException if a text is no fault
          */
@@ -192,6 +193,10 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
     boolean hasNemesis() {
         return run.hasFaults();
+    }
+
+    Set<ServerNode> mayExit() {
+        return run.mayExit;
     }
 
     @Override
@@ -517,6 +522,9 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
             if (result.verdict().isFailure()) {
                 throw new ClusterFailure("the cluster keeps its guarantees, and recovers after the end of all faults",
                         result.verdict().word(), run.moment() + Report.of(result), null);
+            }
+            if (!result.missedFaults().isEmpty()) {
+                throw failure("each fault hits before the test ends", result.missedFaults().toString());
             }
         }
     }

@@ -34,7 +34,6 @@ public final class SimulatedNode implements ClusterNode {
     /** The incarnation of the process whose exit would fail the test. Tools that run on the machine have others. */
     private int watchedIncarnation = NO_PROCESS;
 
-    private boolean mayExit;
     private boolean isMember;
     private boolean hasOtherHistory;
     private long diskErrorsAtStart;
@@ -356,7 +355,7 @@ public final class SimulatedNode implements ClusterNode {
 
     @Override
     public SimulatedNode allowExit() {
-        mayExit = true;
+        cluster.mayExit().add(server);
         return this;
     }
 
@@ -368,8 +367,8 @@ public final class SimulatedNode implements ClusterNode {
     }
 
     boolean hasExitedUnexpectedly() {
-        return !mayExit && !cluster.hasNemesis() && !isRunning() && machine().incarnation() == watchedIncarnation
-                && exitReason() != null;
+        return !isRunning() && machine().incarnation() == watchedIncarnation && exitReason() != null
+                && !cluster.hasNemesis() && !cluster.mayExit().contains(server);
     }
 
     void checkExit() {
@@ -420,7 +419,7 @@ public final class SimulatedNode implements ClusterNode {
                 disk().replace();
             }
             start();
-            mayExit = false;
+            cluster.mayExit().remove(server);
         }
     }
 

@@ -131,6 +131,13 @@ class SimulatedClusterTest {
     }
 
     @Test
+    void aFaultThatMissesFailsTheTest() {
+        SimulatedCluster cluster = simulated(5).faults("kill node 1 at 20 s for 1 s").start();
+
+        assertSays(assertThrows(ClusterFailure.class, cluster::close), "each fault hits", "kill node 1 at 20 s");
+    }
+
+    @Test
     void aHotLoopFailsTheTest() {
         try (var cluster = simulated(5).start()) {
             spin(cluster.world());

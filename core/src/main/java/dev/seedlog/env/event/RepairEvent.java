@@ -16,8 +16,12 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** Damaged records are lost for good. */
-    record GaveUpRange(TopicPartition partition, String range) implements RepairEvent {
+    /** An operator has given up damaged records. The command prints that itself. */
+    record GaveUpRange(Subject subject, String range) implements Event {
+    }
+
+    /** No replica has the records of a damaged range. */
+    record SkipsRange(TopicPartition partition, String range) implements RepairEvent {
         @Override
         public void log(Logger to) {
             to.warn("Partition {}: no other replica has {}; readers skip them", partition, range);

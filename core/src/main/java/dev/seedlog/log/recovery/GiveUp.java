@@ -6,6 +6,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.log.Manifest;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.DamageMarker;
@@ -96,7 +97,8 @@ public final class GiveUp {
             close();
             excisions.forEach(SegmentExcision::replace);
             ranges().forEach(
-                    range -> log.context.probes().happened(new RepairEvent.GaveUpRange(partition, range.toString())));
+                    range -> log.context.probes()
+                            .happened(new RepairEvent.GaveUpRange(Subject.of(partition), range.toString())));
             flushDirectory(next);
         });
         proceed(null, done);

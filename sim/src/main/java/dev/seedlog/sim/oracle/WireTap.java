@@ -58,6 +58,11 @@ final class WireTap implements IoObserver {
     }
 
     @Override
+    public void onClosed(long connection) {
+        taps.remove(connection);
+    }
+
+    @Override
     public void afterEvent() {
         while (!sent.isEmpty()) {
             receiver.accept(sent.remove());

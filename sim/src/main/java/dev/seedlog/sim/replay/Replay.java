@@ -28,7 +28,7 @@ public record Replay(Run run, String conclusion) {
         }
         String kind = file.violation();
         if (kind == null) {
-            return new Replay(first, file.hash() == null ? "It ran " + PlanSize.of(file.plan()) + "."
+            return new Replay(first, file.hash() == null ? "The plan has " + PlanSize.of(file.plan()) + "."
                     : "The run differs from the saved one, which passed: the code or the plan has changed.");
         }
         Run run = first;

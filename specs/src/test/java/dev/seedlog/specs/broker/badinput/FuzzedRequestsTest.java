@@ -129,6 +129,8 @@ class FuzzedRequestsTest extends SingleNodeTest {
         // Creates the second window of each histogram.
         node.metrics();
         for (int i = 0; i < COLLECTIONS; i++) {
+            // The timeline is the test's memory, not the node's.
+            cluster.timeline().clear();
             System.gc();
         }
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
