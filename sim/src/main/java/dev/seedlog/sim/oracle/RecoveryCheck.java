@@ -144,12 +144,12 @@ final class RecoveryCheck {
         return ReplicaLog.read(server.node().disk(), directory, endOffset - 1);
     }
 
-    /** Retention or compaction may have removed the last record from one of the logs. */
+    /** Retention or compaction may have removed records of the last batch from one of the logs. */
     private static boolean haveSameEnd(ReplicaLog one, ReplicaLog other) {
         return one.endOffset() == other.endOffset()
-                && (one.records().isEmpty()
-                        || other.records().isEmpty()
-                        || one.records().equals(other.records()));
+                && one.records().entrySet().stream()
+                        .allMatch(each -> each.getValue()
+                                .equals(other.records().getOrDefault(each.getKey(), each.getValue())));
     }
 
     /** Compares each leader that is in place with the committed log, and with its followers. */
