@@ -28,6 +28,7 @@
     <module>net-real/cli</module>
     <module>sim</module>
     <module>sim/cli</module>
+    <module>sim/testkit</module>
     <module>specs</module>
   </modules>
 
@@ -136,6 +137,11 @@
       <dependency>
         <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-sim-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-test</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-test</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-histories</artifactId>
     </dependency>
     <dependency>

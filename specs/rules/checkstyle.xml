@@ -40,7 +40,7 @@
   <!-- Methods need Javadoc only in the API that users call: the test kit and scenarios. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="MissingJavadocMethod"/>
-    <property name="files" value="^(?!.*[\\/]seedlog[\\/](.*[\\/])?(testkit|scenario)[\\/])"/>
+    <property name="files" value="^(?!.*[\\/]seedlog[\\/](.*[\\/])?(testkit|driver|scenario)[\\/])"/>
   </module>
 
   <!--

@@ -2,7 +2,7 @@ package example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -14,7 +14,7 @@ class OrdersTest {
 
     @Test
     void kafkasProducerWritesToANodeInThisProcess() throws Exception {
-        try (var cluster = SeedlogCluster.real().topic("orders", 1, 1).start();
+        try (var cluster = ClusterDriver.real().topic("orders", 1, 1).start();
                 var producer = new KafkaProducer<>(Map.of("bootstrap.servers", cluster.bootstrapServers()),
                         new StringSerializer(), new StringSerializer())) {
             assertEquals(0, producer.send(new ProducerRecord<>("orders", "hello")).get().offset());
@@ -23,7 +23,7 @@ class OrdersTest {
 
     @Test
     void aSimulatedClusterReplacesALeader() {
-        try (var cluster = SeedlogCluster.simulated(7).brokers(3).topic("orders", 1, 3).start()) {
+        try (var cluster = ClusterDriver.simulated(7).brokers(3).topic("orders", 1, 3).start()) {
             var leader = cluster.leaderOf("orders", 0).kill();
             cluster.awaitLeaderOtherThan("orders", 0, leader.id());
         }

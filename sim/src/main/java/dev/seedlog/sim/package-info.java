@@ -5,9 +5,9 @@
  * {@code page} draws a run as a web page.
  *
  * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, fault, oracle}, then {@code
- * dev.seedlog.testkit}, then {@code run, replay, page}.
+ * dev.seedlog.sim.driver}, then {@code run, replay, page}.
  *
- * <p>{@code testkit.SimulatedCluster} is the one driver: seeds, properties, scenarios and tests run on it, with the
+ * <p>{@code driver.SimulatedCluster} is the one driver: seeds, properties, scenarios and tests run on it, with the
  * same oracle, timeline and verdict. {@code scenario} adds the verbs of stories to it.
  */
 @NullMarked

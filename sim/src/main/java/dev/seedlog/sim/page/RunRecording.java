@@ -5,6 +5,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.replay.Run;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
@@ -18,7 +19,6 @@ import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
-import dev.seedlog.testkit.SimulatedCluster;
 import java.util.HashMap;
 import java.util.Map;
 

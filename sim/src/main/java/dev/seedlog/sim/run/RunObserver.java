@@ -1,6 +1,6 @@
 package dev.seedlog.sim.run;
 
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedCluster;
 
 /** Observes a run without changing it. */
 @FunctionalInterface

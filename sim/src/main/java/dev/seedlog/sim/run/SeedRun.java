@@ -10,12 +10,12 @@ import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.ClientPrograms;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.Recorder;
-import dev.seedlog.testkit.SimulatedCluster;
 import java.time.Duration;
 import java.util.Map;
 

@@ -6,7 +6,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.cluster.ReplicaLog;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
 /** Expectations about a node and its logs. Each runs the world until it holds. */

@@ -4,9 +4,9 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.FeatureCalls;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataBackup;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>An action takes no time. An expectation runs the world until it holds, and fails after a minute with a {@link
- * dev.seedlog.testkit.ClusterFailure}.
+ * dev.seedlog.sim.driver.ClusterFailure}.
  *
  * <p>{@link #close} closes the cluster, which ends all faults. A consumer then reads all topics of the scenario, and
  * the clients' history is checked as that of any run.

@@ -2,8 +2,8 @@ package dev.seedlog.sim.scenario;
 
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.AdminListener;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.workload.admin.CommandedAdmin;
-import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.seedlog.sim.scenario;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
-import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

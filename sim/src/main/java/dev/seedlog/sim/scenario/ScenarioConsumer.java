@@ -1,8 +1,8 @@
 package dev.seedlog.sim.scenario;
 
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

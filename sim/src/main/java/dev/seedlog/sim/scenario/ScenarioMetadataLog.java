@@ -2,10 +2,10 @@ package dev.seedlog.sim.scenario;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.node.RecoverOptions;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.sim.fault.MetadataFiles;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.QuorumCalls;
 import dev.seedlog.client.QuorumCalls.Quorum;
 import dev.seedlog.client.QuorumCalls.Replica;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;

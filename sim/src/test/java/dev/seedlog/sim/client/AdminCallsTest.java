@@ -20,10 +20,10 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.sim.driver.AdminResult;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.workload.acl.WorkloadAcls;
-import dev.seedlog.testkit.AdminResult;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.List;
@@ -83,7 +83,7 @@ class AdminCallsTest {
 
     @Test
     void eachBrokerDescribesItsConfigurationWithSources() {
-        try (var cluster = SeedlogCluster.simulated(1).brokers(3).start()) {
+        try (var cluster = ClusterDriver.simulated(1).brokers(3).start()) {
             for (var node : cluster.brokers()) {
                 ConfigResource broker = ConfigResource.broker(node.id());
                 AdminCall.Target target = new AdminCall.BrokerAt(node.address());
@@ -98,7 +98,7 @@ class AdminCallsTest {
 
     @Test
     void aStoppedNodeFailsItsCallsAtOnceAndIsDescribedAsFencedAndSilent() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).brokers(3).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).brokers(3).start()) {
             HostPort address = cluster.node(3).address();
             cluster.node(3).kill();
             AdminResult<?> listed = cluster.call(GroupCalls.list(new AdminCall.BrokerAt(address)));

@@ -2,8 +2,8 @@ package dev.seedlog.sim.client;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class FullDiskAtStartTest {
 
     /** The reason why a node on a disk of this size exits; null if it runs. With more space it must start. */
     private static String exitReason(int bytes) {
-        try (var cluster = SeedlogCluster.simulated(1).build()) {
+        try (var cluster = ClusterDriver.simulated(1).build()) {
             SimulatedNode node = cluster.node(1).allowExit();
             node.disk().setCapacity(bytes);
             node.start();

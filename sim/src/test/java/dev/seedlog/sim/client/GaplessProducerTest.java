@@ -17,7 +17,7 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;

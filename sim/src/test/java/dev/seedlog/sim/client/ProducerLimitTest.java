@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.sim.client.TransactionFixture.Reader;
 import dev.seedlog.sim.client.TransactionFixture.Writer;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DescribeProducersRequest;
 import dev.seedlog.wire.message.DescribeProducersResponse;
@@ -21,7 +21,7 @@ class ProducerLimitTest {
     @ValueSource(ints = {0, 2})
     void aRejectedTransactionEndsAndNoReplicaRemembersItsProducer(int transactionVersion) {
         SimulatedCluster.Builder cluster =
-                SeedlogCluster.simulated(1).controllers(1).brokers(3).config("seedlog.producer.state.max.bytes", "256");
+                ClusterDriver.simulated(1).controllers(1).brokers(3).config("seedlog.producer.state.max.bytes", "256");
         try (TransactionFixture t = new TransactionFixture(cluster, 3, transactionVersion)) {
             t.cluster.oracle().recorder().transactional("orders");
             Reader committed = t.reader(TransactionFixture.FETCHING.committedOnly());

@@ -30,7 +30,7 @@ import dev.seedlog.record.Compression;
 import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordHeader;
 import dev.seedlog.record.RecordReader;
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;

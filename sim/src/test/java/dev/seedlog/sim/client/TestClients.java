@@ -7,9 +7,9 @@ import dev.seedlog.client.ClusterClient;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.sim.cluster.ClientProgram;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class TestClients {
 
     /** A single broker on which groups form quickly. */
     static SimulatedCluster.Builder singleBroker() {
-        return SeedlogCluster.simulated(1).config("offsets.topic.num.partitions", "1")
+        return ClusterDriver.simulated(1).config("offsets.topic.num.partitions", "1")
                 .config("group.initial.rebalance.delay.ms", "100");
     }
 

@@ -7,10 +7,10 @@ import dev.seedlog.client.TopicCalls;
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.Window;
+import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.replay.PlanFile;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.run.SeedRun;
-import dev.seedlog.testkit.SeedlogCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsRequest;
@@ -45,7 +45,7 @@ class WindowFaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"kill", "partition"})
     void anUncommittedMetadataRecordIsLost(String kind) {
-        try (var cluster = SeedlogCluster.simulated(1).controllers(3).brokers(1)
+        try (var cluster = ClusterDriver.simulated(1).controllers(3).brokers(1)
                 .config("metadata.max.idle.interval.ms", "0")
                 .faults(kind + " the next node that appends a metadata record at 10 s for 8 s").start()) {
             cluster.runFor(Duration.ofSeconds(11));

@@ -3,16 +3,16 @@ package dev.seedlog.sim.live;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
 
 /** The clients of storms on real clusters, run on a simulated node. */
 public final class SimulatedLiveRun {
 
     private static final long SECOND = 1_000_000_000;
 
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).start();
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).start();
     private final SimNode clients;
     private final LiveRun run;
     private boolean over;

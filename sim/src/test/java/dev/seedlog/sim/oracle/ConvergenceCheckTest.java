@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.workload.Clients;
 import dev.seedlog.sim.workload.admin.SetupProgram;
@@ -15,8 +17,6 @@ import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +28,7 @@ class ConvergenceCheckTest {
     private static final ClientSettings CALM = new ClientSettings("calm", SECOND, SECOND, SECOND, Map.of());
 
     private final SimulatedCluster cluster =
-            SeedlogCluster.simulated(1).config("auto.create.topics.enable", "false").build();
+            ClusterDriver.simulated(1).config("auto.create.topics.enable", "false").build();
     private final Workload workload = new Workload(cluster.brokerAddresses(), new WorkloadPlan(
             List.of(new TopicPlan("orders", 1, Map.of(), TopicPlan.Kind.TRANSACTIONAL)), List.of()),
             cluster.oracle().recorder(), CodecInstances.pureJava());

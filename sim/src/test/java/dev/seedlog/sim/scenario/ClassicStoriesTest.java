@@ -1,13 +1,13 @@
 package dev.seedlog.sim.scenario;
 
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
-import static dev.seedlog.testkit.SeedlogCluster.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.SimulatedNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,13 +1,13 @@
 package dev.seedlog.sim.scenario;
 
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
-import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import org.junit.jupiter.api.Test;
 

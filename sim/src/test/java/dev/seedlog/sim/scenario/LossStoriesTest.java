@@ -1,10 +1,10 @@
 package dev.seedlog.sim.scenario;
 
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
-import static dev.seedlog.testkit.SeedlogCluster.simulated;
 
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -1,9 +1,9 @@
 package dev.seedlog.sim.scenario;
 
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.partitions;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
-import static dev.seedlog.testkit.SeedlogCluster.simulated;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataBackup;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
 import dev.seedlog.wire.message.UnregisterBrokerResponse;

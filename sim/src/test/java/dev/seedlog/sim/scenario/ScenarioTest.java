@@ -1,16 +1,16 @@
 package dev.seedlog.sim.scenario;
 
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static dev.seedlog.sim.scenario.TopicOption.minIsr;
 import static dev.seedlog.sim.scenario.TopicOption.replicas;
 import static dev.seedlog.sim.scenario.TopicOption.setting;
-import static dev.seedlog.testkit.SeedlogCluster.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.testkit.ClusterFailure;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterFailure;
+import dev.seedlog.sim.driver.SimulatedNode;
 import org.junit.jupiter.api.Test;
 
 /** A failed expectation ends the scenario with an explanation. */

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.RecordCalls;
 import dev.seedlog.sim.cluster.ReplicaLog;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.sim.sweep.SweepClient.Sent;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;

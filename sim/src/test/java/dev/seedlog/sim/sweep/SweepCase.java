@@ -1,7 +1,7 @@
 package dev.seedlog.sim.sweep;
 
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.file.FileFault;
-import dev.seedlog.testkit.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

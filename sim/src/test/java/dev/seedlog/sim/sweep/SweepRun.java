@@ -6,9 +6,9 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.message.MetadataPartition;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.file.FileFault;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import java.util.List;
 import java.util.Map;
 

@@ -7,12 +7,12 @@ import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.client.RecordCalls;
 import dev.seedlog.raft.message.MetadataPartition;
+import dev.seedlog.sim.driver.AdminResult;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.testkit.AdminResult;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.TopicSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,7 +43,7 @@ final class SweptCluster {
     /** No transaction marker has a later timestamp than a record, so each timestamp names its own record. */
     private static final Duration AHEAD_OF_MARKERS = Duration.ofMinutes(30);
 
-    final SimulatedCluster cluster = SeedlogCluster.simulated(1).roles(BOTH, BOTH, BOTH, "broker").configs(settings())
+    final SimulatedCluster cluster = ClusterDriver.simulated(1).roles(BOTH, BOTH, BOTH, "broker").configs(settings())
             .start();
     /** A broker without replicas. It is stopped, and fetches the metadata from nothing when it starts. */
     final SimulatedNode observer = cluster.node(4).stop().retire();

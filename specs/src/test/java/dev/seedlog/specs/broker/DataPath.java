@@ -4,7 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
 import dev.seedlog.record.BatchCursor;
-import dev.seedlog.testkit.WireClient;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.FetchRequest;

@@ -1,6 +1,6 @@
 package dev.seedlog.specs.broker;
 
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedCluster;
 
 /** The listeners of a single node whose clients must log in. */
 public final class SaslListeners {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.WireClient;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.Parameter;
 
 /**
- * Gives each test a simulated {@link SeedlogCluster} of one node, and a client that is connected to it. The oracle
+ * Gives each test a simulated {@link ClusterDriver} of one node, and a client that is connected to it. The oracle
  * judges the cluster after the test.
  */
 public abstract class SingleNodeTest {
@@ -55,7 +55,7 @@ public abstract class SingleNodeTest {
     @BeforeEach
     final void startCluster() {
         SimulatedCluster.Builder builder =
-                SeedlogCluster.simulated(1).shards(shards()).config("group.initial.rebalance.delay.ms", "0");
+                ClusterDriver.simulated(1).shards(shards()).config("group.initial.rebalance.delay.ms", "0");
         configure(builder);
         cluster = builder.build();
         node = cluster.node(1);

@@ -7,7 +7,7 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
-import dev.seedlog.testkit.WireClient;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Payload;
 import java.nio.charset.StandardCharsets;
 

@@ -1,7 +1,7 @@
 package dev.seedlog.specs.broker;
 
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.WireClient;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 public final class TransactionalId {
 
     private final Supplier<WireClient> client;
-    private final SeedlogCluster cluster;
+    private final ClusterDriver cluster;
     private final String id;
     private InitProducerIdResponse producer = InitProducerIdResponse.builder().build();
 
     /** Uses the current connection of {@code client} for each request. */
-    public TransactionalId(Supplier<WireClient> client, SeedlogCluster cluster, String id) {
+    public TransactionalId(Supplier<WireClient> client, ClusterDriver cluster, String id) {
         this.client = client;
         this.cluster = cluster;
         this.id = id;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.Batches;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.UsedHeap;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
-import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.UnknownTaggedField;
@@ -41,7 +41,7 @@ class AbandonedRequestsTest {
             List.of(new UnknownTaggedField(99, BufferSlice.of(new byte[1_000_000])));
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).roles("broker", "broker", "controller")
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller")
             .shards(2).config("offsets.topic.num.partitions", "1").config("offsets.topic.replication.factor", "2")
             .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
             .config("allow.everyone.if.no.acl.found", "true").start();

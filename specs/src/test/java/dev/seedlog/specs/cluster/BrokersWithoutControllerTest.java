@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
@@ -26,7 +26,7 @@ class BrokersWithoutControllerTest {
 
     @Test
     void theQuorumIsDescribedInEveryVersion() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).controllers(3).brokers(1).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).controllers(3).brokers(1).start()) {
             for (HostPort at : List.of(cluster.node(4).address(), cluster.activeController().controllerAddress())) {
                 for (int version = 0; version <= 2; version++) {
                     long beganNanos = cluster.nowNanos();
@@ -58,7 +58,7 @@ class BrokersWithoutControllerTest {
     @Test
     void topicsCreatedByUseHaveTheBrokersDefaults() {
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(2).controllers(1).brokers(3).brokerConfig("num.partitions", "5")
+                ClusterDriver.simulated(2).controllers(1).brokers(3).brokerConfig("num.partitions", "5")
                         .brokerConfig("default.replication.factor", "3").start()) {
             MetadataResponse.MetadataResponseTopic made = use(cluster, "made");
             assertEquals(0, made.errorCode(), "it responds when the topic exists");
@@ -76,7 +76,7 @@ class BrokersWithoutControllerTest {
     /** The client's other responses wait behind this one. */
     @Test
     void anUnknownTopicIsReportedSoonWithoutAController() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(4).controllers(1).brokers(1).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(4).controllers(1).brokers(1).start()) {
             cluster.node(1).kill();
             long beganNanos = cluster.nowNanos();
             assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), use(cluster, "unknown").errorCode());
@@ -87,7 +87,7 @@ class BrokersWithoutControllerTest {
     @Test
     void controllersDescribeTheirOwnConfiguration() {
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(3).controllers(2).brokers(1).brokerConfig("num.partitions", "5").start()) {
+                ClusterDriver.simulated(3).controllers(2).brokers(1).brokerConfig("num.partitions", "5").start()) {
             assertEquals("1", partitions(cluster, cluster.node(1).controllerAddress(), "1"));
             assertEquals("1", partitions(cluster, cluster.node(2).controllerAddress(), "2"));
             assertEquals("5", partitions(cluster, cluster.node(3).address(), "3"));

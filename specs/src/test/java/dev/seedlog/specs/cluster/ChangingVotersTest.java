@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ class ChangingVotersTest {
 
     @AutoClose
     private final SimulatedCluster cluster =
-            SeedlogCluster.simulated(1).controllers(3).brokers(1).dynamicVoters().build();
+            ClusterDriver.simulated(1).controllers(3).brokers(1).dynamicVoters().build();
 
     private final Voters voters = new Voters(cluster);
     private final HostPort broker = cluster.node(4).address();
@@ -134,7 +134,7 @@ class ChangingVotersTest {
 
     @Test
     void rejectsChangesOfStaticVoters() {
-        try (SimulatedCluster fixed = SeedlogCluster.simulated(2).controllers(3).brokers(1)
+        try (SimulatedCluster fixed = ClusterDriver.simulated(2).controllers(3).brokers(1)
                 .start()) {
             Voters ofFixed = new Voters(fixed);
             HostPort asked = fixed.node(4).address();

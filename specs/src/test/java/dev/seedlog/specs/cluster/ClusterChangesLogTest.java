@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.logging.CollectedLog;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ class ClusterChangesLogTest {
 
     @Test
     void aRestartedControllerLogsOnlyNewChanges() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).controllers(1).brokers(1).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).controllers(1).brokers(1).start()) {
             cluster.createTopic("first", 1, 1);
             assertEquals(1, created("first"));
             log.lines().clear();

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.metric.PrometheusText;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
@@ -37,7 +37,7 @@ class ClusterMetricsTest {
     private static final String OF_PARTITION = ",topic=orders,partition=0";
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(7).roles("broker", "broker", "controller")
+    private final SimulatedCluster cluster = ClusterDriver.simulated(7).roles("broker", "broker", "controller")
             .config("replica.lag.time.max.ms", "1000").config("replica.fetch.max.bytes", "1024").start();
 
     private double metric(int id, String name) {
@@ -98,7 +98,7 @@ class ClusterMetricsTest {
 
     @Test
     void aBrokerReportsWhileItWaitsForControllers() {
-        try (SimulatedCluster waiting = SeedlogCluster.simulated(7).roles("broker", "controller").build()) {
+        try (SimulatedCluster waiting = ClusterDriver.simulated(7).roles("broker", "controller").build()) {
             waiting.node(1).start();
             waiting.awaitUntil("it reports",
                     () -> waiting.node(1).metric("kafka.server:type=KafkaServer,name=BrokerState") == 1);
@@ -199,7 +199,7 @@ class ClusterMetricsTest {
 
     @Test
     void uncleanElectionsAreCounted() {
-        try (SimulatedCluster unsafe = SeedlogCluster.simulated(7).roles("broker", "broker", "controller")
+        try (SimulatedCluster unsafe = ClusterDriver.simulated(7).roles("broker", "broker", "controller")
                 .config("replica.lag.time.max.ms", "1000").config("unclean.leader.election.enable", "true").start()) {
             TopicClient topic = TopicClient.create(unsafe, TopicSpec.named("orders").replicas(1, 2));
             unsafe.node(2).kill();
@@ -235,7 +235,7 @@ class ClusterMetricsTest {
     @Test
     void theLagOfAStandbyControllerIsReported() {
         String lag = "kafka.controller:type=KafkaController,name=LastAppliedRecordLagMs";
-        try (SimulatedCluster quorum = SeedlogCluster.simulated(7).brokers(3)
+        try (SimulatedCluster quorum = ClusterDriver.simulated(7).brokers(3)
                 .start()) {
             int active = quorum.activeController().id();
             int standby = active == 1 ? 2 : 1;
@@ -249,7 +249,7 @@ class ClusterMetricsTest {
     @Test
     void electionsOfControllersAreMeasured() {
         String raft = SERVER + "raft-metrics.";
-        try (SimulatedCluster quorum = SeedlogCluster.simulated(7).brokers(3)
+        try (SimulatedCluster quorum = ClusterDriver.simulated(7).brokers(3)
                 .start()) {
             int first = quorum.activeController().id();
             quorum.runFor(Duration.ofSeconds(70));

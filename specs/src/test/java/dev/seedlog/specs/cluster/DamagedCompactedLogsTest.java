@@ -14,10 +14,10 @@ import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class DamagedCompactedLogsTest {
     private static final int IN_RECORD = 70;
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1)
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1)
             .roles("broker", "broker", "broker", "controller")
             .config("log.flush.interval.messages", "1").config("log.flush.offset.checkpoint.interval.ms", "1000")
             .config("log.roll.ms", "4").config("log.cleaner.backoff.ms", "500").config("min.insync.replicas", "2")

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class DamagedReplicasTest {
     private static final int IN_RECORD = 75;
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1)
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1)
             .roles("broker", "broker", "broker", "controller")
             .config("log.flush.interval.messages", "1").config("log.flush.offset.checkpoint.interval.ms", "1000")
             .config("log.roll.ms", String.valueOf(SEGMENT_BATCHES - 1)).config("log.cleaner.enable", "false").build();

@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataFiles;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -73,14 +73,14 @@ class EmptyVolumesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void votersFoundAClusterWithoutAFormatCommand(int voters) {
-        start(SeedlogCluster.simulated(1).controllers(voters).brokers(1));
+        start(ClusterDriver.simulated(1).controllers(voters).brokers(1));
 
         createTopic();
     }
 
     @Test
     void aNewClusterWaitsForAllVoters() {
-        build(SeedlogCluster.simulated(2).brokers(3));
+        build(ClusterDriver.simulated(2).brokers(3));
         cluster.node(1).start();
         cluster.node(2).start();
         cluster.runFor(MANY_ELECTION_TIMEOUTS);
@@ -92,7 +92,7 @@ class EmptyVolumesTest {
 
     @Test
     void aWipedVoterDoesNotElectOneThatLacksCommittedRecords() {
-        start(SeedlogCluster.simulated(3).controllers(3).brokers(1));
+        start(ClusterDriver.simulated(3).controllers(3).brokers(1));
         cluster.controllers().forEach(this::awaitRepaired);
         SimulatedNode leader = cluster.activeController();
         SimulatedNode wiped = voterAfter(leader);
@@ -114,7 +114,7 @@ class EmptyVolumesTest {
 
     @Test
     void aWipedVoterDoesNotFollowALeaderThatItHelpedToReplace() {
-        start(SeedlogCluster.simulated(4).controllers(3).brokers(1)
+        start(ClusterDriver.simulated(4).controllers(3).brokers(1)
                 .config("controller.quorum.fetch.timeout.ms", "20000"));
         cluster.controllers().forEach(this::awaitRepaired);
         SimulatedNode deposed = cluster.activeController().pause();
@@ -135,7 +135,7 @@ class EmptyVolumesTest {
 
     @Test
     void aWipedMajorityFoundsNoSecondCluster() {
-        start(SeedlogCluster.simulated(5).brokers(3));
+        start(ClusterDriver.simulated(5).brokers(3));
         createTopic();
         SimulatedNode survivor = cluster.node(1).kill();
         List.of(2, 3).forEach(id -> cluster.node(id).loseDisk().start());
@@ -148,7 +148,7 @@ class EmptyVolumesTest {
 
     @Test
     void theOnlyVoterFoundsNoSecondClusterBesideItsBrokers() {
-        start(SeedlogCluster.simulated(6).controllers(1).brokers(1));
+        start(ClusterDriver.simulated(6).controllers(1).brokers(1));
         createTopic();
         SimulatedNode wiped = cluster.node(1).loseDisk().start();
         assertNoElection();
@@ -161,7 +161,7 @@ class EmptyVolumesTest {
 
     @Test
     void votersFoundNoSecondClusterBesideTheirPartitions() {
-        start(SeedlogCluster.simulated(9).brokers(3).config("log.dirs", "/data")
+        start(ClusterDriver.simulated(9).brokers(3).config("log.dirs", "/data")
                 .config("metadata.log.dir", "/metadata"));
         createTopic();
         cluster.nodes().forEach(SimulatedNode::stop);
@@ -187,7 +187,7 @@ class EmptyVolumesTest {
 
     @Test
     void votersFoundNoSecondClusterIfOnlyTheLastToStartHasPartitions() {
-        start(SeedlogCluster.simulated(10).brokers(3).config("log.dirs", "/data")
+        start(ClusterDriver.simulated(10).brokers(3).config("log.dirs", "/data")
                 .config("metadata.log.dir", "/metadata"));
         createTopic();
         cluster.nodes().forEach(SimulatedNode::stop);
@@ -238,7 +238,7 @@ class EmptyVolumesTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void powerCutsDoNotHinderTheFirstStartOrAReplacement(long seed) {
-        build(SeedlogCluster.simulated(seed).controllers(3).brokers(1).randomConditions());
+        build(ClusterDriver.simulated(seed).controllers(3).brokers(1).randomConditions());
         Random random = new Random(seed);
         cluster.nodes().forEach(SimulatedNode::start);
         for (int cuts = 0; cuts < 8; cuts++) {
@@ -262,7 +262,7 @@ class EmptyVolumesTest {
 
     @Test
     void aWipedFirstControllerWithDynamicVotersIsRejected() {
-        cluster = SeedlogCluster.simulated(7).controllers(1).brokers(1).dynamicVoters().start();
+        cluster = ClusterDriver.simulated(7).controllers(1).brokers(1).dynamicVoters().start();
         cluster.config(CLUSTER_ID, cluster.clusterId());
 
         SimulatedNode wiped = cluster.node(1).loseDisk().allowExit().start().awaitExit().retire();
@@ -272,7 +272,7 @@ class EmptyVolumesTest {
 
     @Test
     void aDirectoryOfAnotherClusterIsRejected() {
-        start(SeedlogCluster.simulated(8));
+        start(ClusterDriver.simulated(8));
         SimulatedNode node = cluster.node(1).stop();
 
         node.config(CLUSTER_ID, "another").allowExit().start().awaitExit();

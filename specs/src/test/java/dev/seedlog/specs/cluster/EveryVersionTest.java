@@ -17,11 +17,11 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.workload.hostile.ExtremeValues;
 import dev.seedlog.sim.workload.hostile.RequestGenerator;
 import dev.seedlog.sim.workload.hostile.ValidValues;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -66,7 +66,7 @@ class EveryVersionTest {
 
     @BeforeEach
     void start() {
-        SimulatedCluster.Builder builder = SeedlogCluster.simulated(1).controllers(1).brokers(1)
+        SimulatedCluster.Builder builder = ClusterDriver.simulated(1).controllers(1).brokers(1)
                 .config("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
                 .config("sasl.enabled.mechanisms", "PLAIN").config("sasl.mechanism.controller.protocol", "PLAIN")
                 .config("sasl.mechanism.inter.broker.protocol", "PLAIN")

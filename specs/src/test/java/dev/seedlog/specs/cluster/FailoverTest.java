@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimNode;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ class FailoverTest {
 
     /** Starts three nodes with both roles. One leads the quorum, and all have a replica of a partition. */
     private void begin(int leader, int... others) {
-        cluster = SeedlogCluster.simulated(3).brokers(3).start();
+        cluster = ClusterDriver.simulated(3).brokers(3).start();
         controller = cluster.activeController();
         int[] replicas = new int[others.length + 1];
         replicas[0] = id(leader);
@@ -155,7 +155,7 @@ class FailoverTest {
 
     @Test
     void ofTwoKilledBrokersOneKeepsItsWholeSession() {
-        cluster = SeedlogCluster.simulated(3).controllers(1).brokers(3).start();
+        cluster = ClusterDriver.simulated(3).controllers(1).brokers(3).start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(2, 3, 4));
         cluster.runFor(Duration.ofSeconds(5));
         cluster.node(2).kill();

@@ -11,9 +11,9 @@ import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.FormatProgram;
 import dev.seedlog.node.InitialVoters;
 import dev.seedlog.record.CodecInstances;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class FormattingTest {
 
     @Test
     void initialControllersFoundAQuorumThatSurvivesOneOfThem() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).controllers(4).brokers(1).dynamicVoters().build()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).controllers(4).brokers(1).dynamicVoters().build()) {
             InitialVoters voters = InitialVoters.parse(cluster.nodes().subList(0, 3).stream()
                     .map(node -> node.id() + "@" + node.controllerAddress() + ":" + new Uuid(1, node.id()))
                     .collect(Collectors.joining(",")));
@@ -40,7 +40,7 @@ class FormattingTest {
 
     @Test
     void aDirectoryThatIsIgnoredKeepsItsCleanShutdown() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(2).brokers(2).topic("orders", 1, 2).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(2).brokers(2).topic("orders", 1, 2).start()) {
             SimulatedNode node = cluster.node(1).stop();
             String marker = node.logDirs().get(0) + "/.kafka_cleanshutdown";
             byte[] before = node.disk().content(marker);
@@ -54,7 +54,7 @@ class FormattingTest {
     @Test
     void theOnlyVoterIsNotFormattedBesideItsPartitions() {
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(3).roles("broker,controller", "broker").config("log.dirs", "/data")
+                ClusterDriver.simulated(3).roles("broker,controller", "broker").config("log.dirs", "/data")
                         .config("metadata.log.dir", "/metadata").topic("orders", 1, 2).start()) {
             SimulatedNode node = cluster.node(1).stop();
             Runnable restore = node.disk().backUp("/metadata");

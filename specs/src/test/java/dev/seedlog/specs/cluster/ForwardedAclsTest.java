@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.WireClient;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateAclsRequest;
@@ -45,7 +45,7 @@ class ForwardedAclsTest {
     private static final byte CLUSTER_ACTION = 9;
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).controllers(1).brokers(2)
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).controllers(1).brokers(2)
             .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
             .config("allow.everyone.if.no.acl.found", "true").start();
 

@@ -3,10 +3,10 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.ElectLeadersRequest;
@@ -36,7 +36,7 @@ class IncompleteReplicasTest {
 
     @AutoClose
     private final SimulatedCluster cluster =
-            SeedlogCluster.simulated(1).roles("broker", "broker", "broker", "controller")
+            ClusterDriver.simulated(1).roles("broker", "broker", "broker", "controller")
                     .config("log.roll.ms", "1").config("log.retention.ms", "-1").build();
 
     private Runnable restoreLog;

@@ -22,8 +22,8 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.sim.cluster.ClientProgram;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
@@ -49,7 +49,7 @@ class InternalTopicsTest {
             Nanos.ofMillis(10), Nanos.ofSeconds(1), Map.of(Api.PRODUCE, (short) 12));
 
     private static SimulatedCluster.Builder cluster() {
-        return SeedlogCluster.simulated(1).controllers(1).brokers(1).config("offsets.topic.num.partitions", "2");
+        return ClusterDriver.simulated(1).controllers(1).brokers(1).config("offsets.topic.num.partitions", "2");
     }
 
     @Test

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.TopicCalls;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,7 +28,7 @@ class KilledReplicasTest {
         String[] roles = new String[brokers + 1];
         Arrays.fill(roles, "broker");
         roles[brokers] = "controller";
-        SimulatedCluster.Builder builder = SeedlogCluster.simulated(seed).roles(roles);
+        SimulatedCluster.Builder builder = ClusterDriver.simulated(seed).roles(roles);
         for (int i = 0; i < settings.length; i += 2) {
             builder.config(settings[i], settings[i + 1]);
         }

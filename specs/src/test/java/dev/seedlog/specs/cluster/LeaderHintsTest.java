@@ -3,9 +3,9 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ProduceResponse;
@@ -24,7 +24,7 @@ class LeaderHintsTest {
     private TopicClient topic;
 
     private void begin(int shards) {
-        cluster = SeedlogCluster.simulated(1).roles("broker", "broker", "broker", "controller").shards(shards)
+        cluster = ClusterDriver.simulated(1).roles("broker", "broker", "broker", "controller").shards(shards)
                 .start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2));
     }

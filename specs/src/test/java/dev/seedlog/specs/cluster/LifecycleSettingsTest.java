@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,7 @@ class LifecycleSettingsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aBrokerHandsOverItsPartitionsIfEnabled(boolean isEnabled) {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).roles("controller", "broker", "broker")
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).roles("controller", "broker", "broker")
                 .config("controlled.shutdown.enable", String.valueOf(isEnabled)).topic("orders", 1, 2).start()) {
             int stopped = cluster.leaderOf("orders", 0).stop().id();
 
@@ -31,7 +31,7 @@ class LifecycleSettingsTest {
 
     @Test
     void onlyAControllerCanJoinTheVoters() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(3).roles("controller", "broker").start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(3).roles("controller", "broker").start()) {
             String key = "controller.quorum.auto.join.enable";
             assertThrows(ConfigException.class, cluster.node(2).config(key, "true")::nodeConfig);
             cluster.node(2).config(key, null);
@@ -40,7 +40,7 @@ class LifecycleSettingsTest {
 
     @Test
     void aStartThatTakesTooLongFails() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(2).roles("controller", "broker")
+        try (SimulatedCluster cluster = ClusterDriver.simulated(2).roles("controller", "broker")
                 .config("server.max.startup.time.ms", "10000").start()) {
             cluster.runFor(Duration.ofSeconds(20));
             SimulatedNode broker = cluster.node(2).stop();

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.client.TopicCalls;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.CreateTopicsResponse;
@@ -28,7 +28,7 @@ class ListenerSettingsTest {
 
     @Test
     void clientsGetTheAddressesOfTheirListener() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).brokers(1)
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).brokers(1)
                 .config("listeners", "INSIDE://broker:9092,OUTSIDE://broker:9094,CONTROLLER://broker:9093")
                 .config("advertised.listeners", "INSIDE://broker:9092,OUTSIDE://public:19094")
                 .config("listener.security.protocol.map",
@@ -42,7 +42,7 @@ class ListenerSettingsTest {
     /** Otherwise each node would look for the others on its own machine. */
     @Test
     void listenersWithoutAHostHaveTheNameOfTheMachine() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(3).brokers(3)
+        try (SimulatedCluster cluster = ClusterDriver.simulated(3).brokers(3)
                 .config("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093").start()) {
             assertEquals(List.of("node-1", "node-2", "node-3"), metadataOf(cluster.node(2)).brokers().stream()
                     .map(MetadataResponse.MetadataResponseBroker::host).sorted().toList());
@@ -55,7 +55,7 @@ class ListenerSettingsTest {
     /** The address of the other listener does not exist, so replication needs the configured one. */
     @Test
     void brokersReachEachOtherByTheirOwnListener() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(2).brokers(2)
+        try (SimulatedCluster cluster = ClusterDriver.simulated(2).brokers(2)
                 .config("listeners", "PLAINTEXT://node-{id}:9092,SECOND://node-{id}:9094,CONTROLLER://node-{id}:9093")
                 .config("advertised.listeners", "PLAINTEXT://nowhere:1,SECOND://node-{id}:9094")
                 .config("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SECOND:PLAINTEXT,CONTROLLER:PLAINTEXT")

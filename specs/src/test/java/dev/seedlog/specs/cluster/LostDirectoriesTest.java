@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
@@ -34,7 +34,7 @@ class LostDirectoriesTest {
     }
 
     private static SimulatedCluster.Builder twoBrokers(long seed) {
-        return SeedlogCluster.simulated(seed).roles("broker", "broker", "controller").config("log.dirs",
+        return ClusterDriver.simulated(seed).roles("broker", "broker", "controller").config("log.dirs",
                 "/data," + OTHER);
     }
 

@@ -13,10 +13,10 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.ScramCredentialText;
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.InitialVoters;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest;
@@ -42,7 +42,7 @@ class NodesLogInTest {
     private static final String NODES_LOGIN = "listener.name.nodes.scram-sha-512.sasl.jaas.config";
 
     private static SimulatedCluster.Builder withLogins() {
-        return SeedlogCluster.simulated(3)
+        return ClusterDriver.simulated(3)
                 .config("listener.security.protocol.map",
                         "PLAINTEXT:SASL_PLAINTEXT,NODES:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
                 .config("controller.listener.names", "CONTROLLER")

@@ -13,10 +13,10 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.node.RecoverOptions;
 import dev.seedlog.node.RecoverProgram;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataFiles;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class OtherHistoryTest {
     private SimulatedCluster cluster;
 
     private void start(long seed, String... roles) {
-        cluster = SeedlogCluster.simulated(seed).roles(roles).start();
+        cluster = ClusterDriver.simulated(seed).roles(roles).start();
         cluster.createTopic("precious", 1, cluster.brokers().size());
         awaitKnownToAllBrokers(cluster, "precious");
     }
@@ -128,7 +128,7 @@ class OtherHistoryTest {
 
     @Test
     void aHealthyQuorumIgnoresAControllerThatFoundsTheClusterAgain() {
-        cluster = SeedlogCluster.simulated(9).controllers(3).brokers(1).dynamicVoters().start();
+        cluster = ClusterDriver.simulated(9).controllers(3).brokers(1).dynamicVoters().start();
         Voters voters = new Voters(cluster);
         HostPort leader = cluster.node(1).controllerAddress();
         for (int id : List.of(2, 3)) {
@@ -146,7 +146,7 @@ class OtherHistoryTest {
 
     @Test
     void aFirstControllerWithoutItsDiskFoundsNoCluster() {
-        cluster = SeedlogCluster.simulated(10).config("controller.quorum.bootstrap.servers", "broker:9093").build();
+        cluster = ClusterDriver.simulated(10).config("controller.quorum.bootstrap.servers", "broker:9093").build();
         SimulatedNode first = cluster.node(1).start().awaitExit().retire();
 
         assertTrue(first.exitReason().contains("seedlog format --standalone"));
@@ -155,7 +155,7 @@ class OtherHistoryTest {
 
     @Test
     void aClusterThatHasFoundedItselfIsJoinedOnlyWithQuorumSettings() {
-        cluster = SeedlogCluster.simulated(11).roles("broker,controller", "broker")
+        cluster = ClusterDriver.simulated(11).roles("broker,controller", "broker")
                 .config("controller.quorum.voters", null).build();
         cluster.node(1).start().awaitServing();
         cluster.config("controller.quorum.bootstrap.servers", cluster.node(1).controllerAddress().toString());

@@ -11,12 +11,12 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.WireClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ class QuorumUnderFaultsTest {
         int acknowledged = 0;
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             SimulatedCluster.Builder builder =
-                    SeedlogCluster.simulated(seed).options(SimOptions.drawn(new SeededRandom(seed)))
+                    ClusterDriver.simulated(seed).options(SimOptions.drawn(new SeededRandom(seed)))
                             .roles(ROLES.get(roles).toArray(String[]::new));
             try (SimulatedCluster cluster = (roles == CHANGING ? builder.dynamicVoters() : builder).build()) {
                 acknowledged += new Run(cluster, roles == CHANGING).run();

@@ -2,8 +2,8 @@ package dev.seedlog.specs.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ class RealReplicationTest {
     @Test
     @Timeout(value = 3, unit = TimeUnit.MINUTES)
     void clientsContinueAfterAKillOfTheLeader() throws Exception {
-        try (RealCluster cluster = SeedlogCluster.real().brokers(3).config("group.initial.rebalance.delay.ms", "0")
+        try (RealCluster cluster = ClusterDriver.real().brokers(3).config("group.initial.rebalance.delay.ms", "0")
                 .config("broker.session.timeout.ms", "3000").config("broker.heartbeat.interval.ms", "500").start();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3)

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
@@ -34,7 +34,7 @@ class ReplicationSettingsTest {
     private static final TopicSpec ON_BOTH = TopicSpec.named("orders").replicas(1, 2).minInsyncReplicas(2);
 
     private static SimulatedCluster twoBrokers(String... settings) {
-        SimulatedCluster.Builder builder = SeedlogCluster.simulated(1).roles("broker", "broker", "controller");
+        SimulatedCluster.Builder builder = ClusterDriver.simulated(1).roles("broker", "broker", "controller");
         for (int i = 0; i < settings.length; i += 2) {
             builder.config(settings[i], settings[i + 1]);
         }
@@ -227,7 +227,7 @@ class ReplicationSettingsTest {
     }
 
     private static SimulatedCluster withRacks(String selector) {
-        return SeedlogCluster.simulated(2).roles("broker", "broker", "controller").config("broker.rack", "rack{id}")
+        return ClusterDriver.simulated(2).roles("broker", "broker", "controller").config("broker.rack", "rack{id}")
                 .config("replica.selector.class", selector).start();
     }
 

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimOptions;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
@@ -30,7 +30,7 @@ class ReplicationTest {
             TopicSpec.named("orders").replicas(1, 2, 3).config("min.insync.replicas", "2");
 
     private static SimulatedCluster threeBrokers(long seed, SimOptions options, int shards, String... settings) {
-        SimulatedCluster.Builder builder = SeedlogCluster.simulated(seed).options(options)
+        SimulatedCluster.Builder builder = ClusterDriver.simulated(seed).options(options)
                 .roles("broker", "broker", "broker", "controller").shards(shards);
         for (int i = 0; i < settings.length; i += 2) {
             builder.config(settings[i], settings[i + 1]);
@@ -122,7 +122,7 @@ class ReplicationTest {
      */
     @Test
     void aFailedDeletionTakesOnlyItsDirectoryOffline() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(9).roles("broker", "broker", "broker", "controller")
+        try (SimulatedCluster cluster = ClusterDriver.simulated(9).roles("broker", "broker", "broker", "controller")
                 .config("log.dirs", "/data,/more").start()) {
             List<TopicClient> topics = new ArrayList<>();
             List<DeleteRecordsRequest.DeleteRecordsTopic> deletions = new ArrayList<>();

@@ -9,10 +9,10 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.PlacementCalls;
 import dev.seedlog.client.TopicCalls;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.SetAsideField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
@@ -45,7 +45,7 @@ class SetAsideBytesTest {
     private static final int IN_RECORD = 75;
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).roles("broker", "broker", "controller")
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller")
             .config("log.roll.ms", String.valueOf(SEGMENT_BATCHES - 1)).config("seedlog.scrub.pause.ms", "1000")
             .config("seedlog.shards", "2").config(LIMIT, "0").build();
 

@@ -12,10 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.InitialVoters;
-import dev.seedlog.testkit.ClusterFailure;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.ClusterFailure;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
@@ -31,12 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SeveralNodesTest {
 
     private static SimulatedCluster.Builder threeControllersTwoBrokers(long seed) {
-        return SeedlogCluster.simulated(seed).controllers(3).brokers(2);
+        return ClusterDriver.simulated(seed).controllers(3).brokers(2);
     }
 
     @Test
     void threeNodesOfBothRolesElectAControllerAndServe() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).brokers(3).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).brokers(3).start()) {
             for (SimulatedNode broker : cluster.nodes()) {
                 createTopicThrough(broker, "through-" + broker.id());
             }
@@ -109,7 +109,7 @@ class SeveralNodesTest {
 
     @Test
     void aMemberOfAFixedQuorumThatIsNotFormattedDoesNotStart() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(6).brokers(3).build()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(6).brokers(3).build()) {
             cluster.node(1).start().awaitExit().retire();
             assertEquals(2, cluster.node(1).exitStatus());
             assertNotNull(cluster.node(1).exitReason());
@@ -147,7 +147,7 @@ class SeveralNodesTest {
 
     @Test
     void aControllerThatIsNoVoterObservesAndJoinsByItself() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(10).controllers(2).brokers(1)
+        try (SimulatedCluster cluster = ClusterDriver.simulated(10).controllers(2).brokers(1)
                 .dynamicVoters().start()) {
             createTopicThrough(cluster.node(3), "orders");
             DescribeQuorumResponse.PartitionData quorum = Voters.describe(cluster, cluster.node(3).address());
@@ -196,7 +196,7 @@ class SeveralNodesTest {
     @Test
     void aSingleDynamicVoterIsOnlyFormattedWithStandalone() {
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(1).config("controller.quorum.bootstrap.servers", "broker:9093").build()) {
+                ClusterDriver.simulated(1).config("controller.quorum.bootstrap.servers", "broker:9093").build()) {
             ClusterFailure rejected = assertThrows(ClusterFailure.class,
                     () -> cluster.node(1).format(new FormatOptions(cluster.clusterId(), InitialVoters.NONE)));
             assertTrue(rejected.getMessage().contains("use --standalone"), rejected.getMessage());

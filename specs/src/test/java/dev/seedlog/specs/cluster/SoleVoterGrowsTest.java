@@ -4,10 +4,10 @@ import static dev.seedlog.specs.cluster.TopicRequests.awaitKnownToAllBrokers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.node.Topology;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataFiles;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -81,14 +81,14 @@ class SoleVoterGrowsTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
     void votersThatStartAtOnceServeTheOldMetadata(int voters) {
-        runAlone(SeedlogCluster.simulated(voters).topology(Topology.combined(voters)));
+        runAlone(ClusterDriver.simulated(voters).topology(Topology.combined(voters)));
 
         startAll();
     }
 
     @Test
     void theOldVoterWaitsForAllAddedVotersAcrossRestarts() {
-        runAlone(SeedlogCluster.simulated(1).brokers(3));
+        runAlone(ClusterDriver.simulated(1).brokers(3));
         first.start();
         cluster.node(2).start();
         assertNoElection();
@@ -102,7 +102,7 @@ class SoleVoterGrowsTest {
     /** Two of them would be a majority that the old voter, which commits alone, is not part of. */
     @Test
     void addedVotersDoNotVoteWhileTheOldVoterRunsAlone() {
-        runAlone(SeedlogCluster.simulated(1).brokers(3));
+        runAlone(ClusterDriver.simulated(1).brokers(3));
         configureVoters(List.of(first));
         first.start().awaitServing();
         configureVoters(cluster.controllers());
@@ -118,7 +118,7 @@ class SoleVoterGrowsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void powerCutsDoNotHinderTheGrowth(long seed) {
-        runAlone(SeedlogCluster.simulated(seed).brokers(3).randomConditions());
+        runAlone(ClusterDriver.simulated(seed).brokers(3).randomConditions());
         Random random = new Random(seed);
         var alone = cluster.lastElection();
         cluster.nodes().forEach(SimulatedNode::start);
@@ -133,7 +133,7 @@ class SoleVoterGrowsTest {
 
     @Test
     void wipedVotersDoNotElectTheOldVoterAfterTheGrowth() {
-        runAlone(SeedlogCluster.simulated(2).brokers(3));
+        runAlone(ClusterDriver.simulated(2).brokers(3));
         startAll();
         commitWithoutFirst();
         List<Runnable> backups = List.of(cluster.node(2).disk().backUp("/data"),
@@ -151,7 +151,7 @@ class SoleVoterGrowsTest {
 
     @Test
     void aBackupOfTheSoleVoterIsNotElectedWhileAnotherVoterHasLaterRecords() {
-        runAlone(SeedlogCluster.simulated(3).brokers(3));
+        runAlone(ClusterDriver.simulated(3).brokers(3));
         Runnable backup = first.disk().backUp("/data");
         startAll();
         commitWithoutFirst();

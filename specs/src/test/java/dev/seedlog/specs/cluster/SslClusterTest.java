@@ -3,8 +3,8 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.real.TestCertificates;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ class SslClusterTest {
         TestCertificates certificates = TestCertificates.get();
         Map<String, String> settings = certificates.settings(certificates.node(), "listener.security.protocol.map",
                 "PLAINTEXT:SSL,CONTROLLER:SSL", "ssl.client.auth", "required", "min.insync.replicas", "3");
-        try (RealCluster cluster = SeedlogCluster.real().brokers(3).configs(settings).start()) {
+        try (RealCluster cluster = ClusterDriver.real().brokers(3).configs(settings).start()) {
             Map<String, Object> client = new HashMap<>(certificates.settings(certificates.client(),
                     "bootstrap.servers", cluster.bootstrapServers(), "security.protocol", "SSL", "acks", "all"));
             try (Admin admin = Admin.create(client)) {

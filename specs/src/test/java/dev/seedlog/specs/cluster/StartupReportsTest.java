@@ -12,10 +12,10 @@ import dev.seedlog.node.FormatOptions;
 import dev.seedlog.node.InitialVoters;
 import dev.seedlog.node.ToolShard;
 import dev.seedlog.quorum.QuorumObserver;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.SimOptions;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ class StartupReportsTest {
 
     @Test
     void reportsTheControllersThatABrokerCannotReach() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).controllers(2).brokers(1).build()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).controllers(2).brokers(1).build()) {
             startAndCollectReports(cluster, cluster.node(3));
             assertSays(cluster, "returns the cluster id", "node-1:9093 (REFUSED)", "node-2:9093 (REFUSED)");
         }
@@ -62,7 +62,7 @@ class StartupReportsTest {
     @Test
     void reportsTheVotersMissingForAMajority() {
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(2).roles("controller", "controller", "controller").build()) {
+                ClusterDriver.simulated(2).roles("controller", "controller", "controller").build()) {
             cluster.node(2).format();
             startAndCollectReports(cluster, cluster.node(2));
             assertSays(cluster, "elect a leader", "1@node-1:9093, 2@node-2:9093, 3@node-3:9093",
@@ -73,7 +73,7 @@ class StartupReportsTest {
     @Test
     void reportsTheErrorOfARejectedRegistration() {
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(3).controllers(1).brokers(1).config("initial.broker.registration.timeout.ms",
+                ClusterDriver.simulated(3).controllers(1).brokers(1).config("initial.broker.registration.timeout.ms",
                         "600000").start()) {
             SimulatedNode twin = cluster.addTwinOf(cluster.node(2));
             startAndCollectReports(cluster, twin);
@@ -83,7 +83,7 @@ class StartupReportsTest {
 
     @Test
     void reportsAMissingActiveController() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(4).controllers(1).brokers(1).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(4).controllers(1).brokers(1).start()) {
             cluster.node(2).kill();
             cluster.node(1).kill();
             startAndCollectReports(cluster, cluster.node(2));
@@ -97,7 +97,7 @@ class StartupReportsTest {
         SimOptions slowDisk =
                 calm.withDisk(new SimOptions.DiskOptions(7 * SECOND, 7 * SECOND, 0, calm.disk().capacityBytes()));
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(8).options(slowDisk).config("controller.quorum.election.timeout.ms", "60000")
+                ClusterDriver.simulated(8).options(slowDisk).config("controller.quorum.election.timeout.ms", "60000")
                         .config("initial.broker.registration.timeout.ms", "600000")
                         .config("broker.session.timeout.ms", "60000").build()) {
             startAndCollectReports(cluster, cluster.node(1));
@@ -121,7 +121,7 @@ class StartupReportsTest {
 
     @Test
     void aServingNodeReportsNothing() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(5).build()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(5).build()) {
             startAndCollectReports(cluster, cluster.node(1));
             cluster.awaitServing();
             cluster.runFor(Duration.ofSeconds(200));
@@ -132,7 +132,7 @@ class StartupReportsTest {
     @Test
     void theOnlyVoterStartsWithoutItsVotersSetting() {
         try (SimulatedCluster cluster =
-                SeedlogCluster.simulated(6).config("controller.quorum.voters", "1@broker:9093").build()) {
+                ClusterDriver.simulated(6).config("controller.quorum.voters", "1@broker:9093").build()) {
             cluster.node(1).format(new FormatOptions(cluster.clusterId(), InitialVoters.NONE)).start().awaitServing();
             createTopicThrough(cluster.node(1), "orders");
             cluster.node(1).kill();
@@ -149,7 +149,7 @@ class StartupReportsTest {
 
     @Test
     void reportsAMissingVotersSetting() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(7).brokers(3).start()) {
+        try (SimulatedCluster cluster = ClusterDriver.simulated(7).brokers(3).start()) {
             cluster.node(2).kill();
             String why = cluster.node(2).config("controller.quorum.voters", null).start().awaitExit().exitReason();
             assertTrue(why.startsWith("controller.quorum.voters is not set"), why);

@@ -7,8 +7,8 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.seedlog.real.TestCertificates;
 import dev.seedlog.real.tls.CertificateAuthority;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -73,7 +73,7 @@ class TokenClusterTest {
                 "sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.mechanism.inter.broker.protocol", "OAUTHBEARER",
                 "sasl.mechanism.controller.protocol", "OAUTHBEARER", "sasl.oauthbearer.jwks.endpoint.url",
                 keys.toUri().toString(), "min.insync.replicas", "3"));
-        try (RealCluster cluster = SeedlogCluster.real().brokers(3).configs(settings).start()) {
+        try (RealCluster cluster = ClusterDriver.real().brokers(3).configs(settings).start()) {
             Map<String, Object> client = new HashMap<>(certificates.settings(certificates.client()));
             client.putAll(login);
             client.putAll(Map.of("bootstrap.servers", cluster.bootstrapServers(), "security.protocol", "SASL_SSL",

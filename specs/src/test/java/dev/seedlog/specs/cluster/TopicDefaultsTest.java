@@ -3,8 +3,8 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.List;
@@ -15,7 +15,7 @@ class TopicDefaultsTest {
 
     @Test
     void theControllerChoosesWhatTheBrokerDoesNotSet() {
-        try (SimulatedCluster cluster = SeedlogCluster.simulated(1).roles("controller", "broker", "broker", "broker")
+        try (SimulatedCluster cluster = ClusterDriver.simulated(1).roles("controller", "broker", "broker", "broker")
                 .config("default.replication.factor", null).nodeConfig(1, "num.partitions", "5")
                 .nodeConfig(1, "default.replication.factor", "3").nodeConfig(3, "num.partitions", "1")
                 .nodeConfig(4, "default.replication.factor", "2").start()) {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AllocateProducerIdsRequest;
@@ -55,7 +55,7 @@ class WrongEpochsTest {
     /** Changes the leaders of the quorum and of the partition, so that both have earlier epochs. */
     @BeforeEach
     void begin() {
-        cluster = SeedlogCluster.simulated(3).brokers(3).start();
+        cluster = ClusterDriver.simulated(3).brokers(3).start();
         SimulatedNode first = cluster.activeController();
         first.kill();
         cluster.activeController();

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class AclCommandTest {
 
     private static RealCluster start() {
-        return SeedlogCluster.real().config("allow.everyone.if.no.acl.found", "true")
+        return ClusterDriver.real().config("allow.everyone.if.no.acl.found", "true")
                 .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer").start();
     }
 

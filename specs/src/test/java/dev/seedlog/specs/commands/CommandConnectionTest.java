@@ -7,7 +7,7 @@ import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.real.TestCertificates;
 import dev.seedlog.real.tls.CertificateAuthority;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ class CommandConnectionTest {
         return properties;
     }
 
-    private CommandRun with(SeedlogCluster cluster, Map<String, String> settings) {
+    private CommandRun with(ClusterDriver cluster, Map<String, String> settings) {
         Properties properties = new Properties();
         properties.putAll(settings);
         Path file = folder.resolve("client.properties");
@@ -109,7 +109,7 @@ class CommandConnectionTest {
     @Test
     @Tag("slow")
     void usersLogInAndAreToldWhatTheyMayNotDo() {
-        try (SeedlogCluster cluster = SeedlogCluster.real().configs(Map.of(
+        try (ClusterDriver cluster = ClusterDriver.real().configs(Map.of(
                 "listeners", "SASL_PLAINTEXT://localhost:0,PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
                 "listener.security.protocol.map",
                 "SASL_PLAINTEXT:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
@@ -140,7 +140,7 @@ class CommandConnectionTest {
     @Tag("slow")
     void keysAndCertificatesAreReadInEachFormat() throws IOException, GeneralSecurityException {
         TestCertificates certificates = TestCertificates.get();
-        try (SeedlogCluster cluster = SeedlogCluster.real().configs(certificates.settings(certificates.node(),
+        try (ClusterDriver cluster = ClusterDriver.real().configs(certificates.settings(certificates.node(),
                 "listeners", "SSL://localhost:0,CONTROLLER://localhost:0", "listener.security.protocol.map",
                 "SSL:SSL,CONTROLLER:SSL", "listener.name.ssl.ssl.client.auth", "required")).start()) {
             with(cluster, certificates.settings(certificates.client(), "security.protocol", "SSL")).run("topic list")
@@ -165,19 +165,19 @@ class CommandConnectionTest {
     void aWrongCertificateOrVersionIsNamedWithItsSetting() throws IOException {
         TestCertificates certificates = TestCertificates.get();
         Map<String, String> client = certificates.settings(null, "security.protocol", "SSL");
-        try (SeedlogCluster cluster = withTls(certificates.elsewhere())) {
+        try (ClusterDriver cluster = withTls(certificates.elsewhere())) {
             with(cluster, client).run("topic list").fails(ExitStatus.FAILURE, "is for another host");
             with(cluster, client).run("topic list -X ssl.endpoint.identification.algorithm=").succeeds();
             with(cluster, client).run("topic list -X ssl.enabled.protocols=TLSv1.2").fails(ExitStatus.FAILURE,
                     "no TLS version in common; check ssl.enabled.protocols");
         }
-        try (SeedlogCluster cluster = withTls(certificates.expired())) {
+        try (ClusterDriver cluster = withTls(certificates.expired())) {
             with(cluster, client).run("topic list").fails(ExitStatus.FAILURE, "certificate has expired");
         }
     }
 
-    private static SeedlogCluster withTls(CertificateAuthority.Issued own) throws IOException {
-        return SeedlogCluster.real().configs(TestCertificates.get().settings(own,
+    private static ClusterDriver withTls(CertificateAuthority.Issued own) throws IOException {
+        return ClusterDriver.real().configs(TestCertificates.get().settings(own,
                 "listeners", "SSL://localhost:0,PLAINTEXT://localhost:0,CONTROLLER://localhost:0",
                 "listener.security.protocol.map", "SSL:SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "ssl.enabled.protocols", "TLSv1.3")).start();
@@ -185,7 +185,7 @@ class CommandConnectionTest {
 
     @Test
     void thePortOfAControllerIsNamed() {
-        try (SeedlogCluster cluster = SeedlogCluster.real().start()) {
+        try (ClusterDriver cluster = ClusterDriver.real().start()) {
             CommandRun.against(cluster.node(1).controllerAddress().toString()).run("topic list").fails(ExitStatus.USAGE,
                     "is the port of a controller; --bootstrap-server needs");
         }

@@ -9,7 +9,7 @@ import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.cli.client.Screen;
 import dev.seedlog.cli.client.Terminal;
 import dev.seedlog.cli.main.Main;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ public final class CommandRun {
     }
 
     /** Runs a command against a real cluster to its end. Blanks divide the arguments, except in single quotes. */
-    public static CommandRun of(SeedlogCluster cluster, String line) {
+    public static CommandRun of(ClusterDriver cluster, String line) {
         return against(cluster.bootstrapServers()).run(line);
     }
 

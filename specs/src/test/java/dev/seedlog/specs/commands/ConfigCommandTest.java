@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ConfigCommandTest {
 
     private final RealCluster cluster =
-            SeedlogCluster.real().config("message.max.bytes", "1000000").topic("orders", 1, 1).start();
+            ClusterDriver.real().config("message.max.bytes", "1000000").topic("orders", 1, 1).start();
 
     @AfterEach
     void closeCluster() {

@@ -7,9 +7,9 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.client.GroupCalls;
 import dev.seedlog.client.RecordCalls;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** {@code seedlog group} against a real cluster. */
 class GroupCommandTest {
 
-    private final RealCluster cluster = SeedlogCluster.real().config("offsets.topic.num.partitions", "1")
+    private final RealCluster cluster = ClusterDriver.real().config("offsets.topic.num.partitions", "1")
             .config("group.initial.rebalance.delay.ms", "0")
             .topic(TopicSpec.named("orders").partitions(2).config("retention.ms", "-1")).start();
 

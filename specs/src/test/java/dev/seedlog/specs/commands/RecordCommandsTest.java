@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.TopicSpec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,11 +31,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code seedlog produce} and {@code consume} against a real cluster. */
 class RecordCommandsTest {
 
-    private static SeedlogCluster cluster;
+    private static ClusterDriver cluster;
 
     @BeforeAll
     static void start() {
-        cluster = SeedlogCluster.real().config("offsets.topic.num.partitions", "1")
+        cluster = ClusterDriver.real().config("offsets.topic.num.partitions", "1")
                 .config("group.initial.rebalance.delay.ms", "0").start();
     }
 
@@ -224,7 +224,7 @@ class RecordCommandsTest {
     @Test
     @Tag("slow")
     void bothCommandsOutlastTheLeader() throws IOException {
-        try (SeedlogCluster three = SeedlogCluster.real().brokers(3).topic("orders", 1, 3).start()) {
+        try (ClusterDriver three = ClusterDriver.real().brokers(3).topic("orders", 1, 3).start()) {
             String rest = IntStream.range(0, 50_000).mapToObj(number -> number + "\n").collect(Collectors.joining());
             PipedOutputStream first = new PipedOutputStream();
             CommandRun consumer = CommandRun.against(three.bootstrapServers()).start("consume orders -n 50001");

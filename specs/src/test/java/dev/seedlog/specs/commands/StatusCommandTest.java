@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.cli.client.Screen;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.TopicSpec;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
+import dev.seedlog.sim.driver.TopicSpec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -27,7 +27,7 @@ class StatusCommandTest {
 
     @Test
     void aBrokerThatIsDownIsNamedWithItsPartitions() {
-        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(2)
+        try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(2)
                 .config("offsets.topic.num.partitions", "1").config("offsets.topic.replication.factor", "1").start()) {
             int kept = cluster.coordinatorOf("billing").id();
             var lost = cluster.brokers().stream().filter(broker -> broker.id() != kept).findFirst().orElseThrow();
@@ -62,7 +62,7 @@ class StatusCommandTest {
     @Test
     @Tag("slow")
     void aBrokerThatHangsIsUnreachableBeforeItIsFenced() {
-        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(2)
+        try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(2)
                 .config("broker.session.timeout.ms", "600000").start()) {
             int id = cluster.brokers().get(1).pause().id();
             CommandRun list = CommandRun.against(cluster.bootstrapServers()).start("group list");
@@ -75,7 +75,7 @@ class StatusCommandTest {
     @Test
     @Tag("slow")
     void aWatchOutlastsTheClusterAndEndsWithCtrlCOrItsPipe() {
-        try (RealCluster cluster = SeedlogCluster.real().start()) {
+        try (RealCluster cluster = ClusterDriver.real().start()) {
             CommandRun.against(cluster.bootstrapServers()).output(closedStream()).run("status --watch")
                     .endsSilently(ExitStatus.PIPE_CLOSED);
             CommandRun watch = CommandRun.against(cluster.bootstrapServers()).start("status -w --json");
@@ -89,7 +89,7 @@ class StatusCommandTest {
     @Test
     @Tag("slow")
     void aBrokerWithoutAControllerIsUpInEachStatusOfAWatch() {
-        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(1).start()) {
+        try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(1).start()) {
             cluster.activeController().kill();
             CommandRun watch = CommandRun.against(cluster.bootstrapServers()).start("status --watch --json");
             cluster.awaitUntil(() -> watch.out().lines().count() >= 2);
@@ -104,7 +104,7 @@ class StatusCommandTest {
         String key = "listener.name.internal.plain.sasl.jaas.config";
         String login = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"broker\""
                 + " password=\"%s\" user_broker=\"right\";";
-        try (RealCluster cluster = SeedlogCluster.real().controllers(1).brokers(2).configs(Map.of(
+        try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(2).configs(Map.of(
                 "listeners", "PLAINTEXT://localhost:0,INTERNAL://localhost:0,CONTROLLER://localhost:0",
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,INTERNAL:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "inter.broker.listener.name", "INTERNAL", "sasl.enabled.mechanisms", "PLAIN",

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.cli.ExitStatus;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 /** {@code seedlog topic} against a real cluster. */
 class TopicCommandTest {
 
-    private static SeedlogCluster cluster;
+    private static ClusterDriver cluster;
 
     @BeforeAll
     static void start() {
-        cluster = SeedlogCluster.real().topic("orders", 12, 1).start();
+        cluster = ClusterDriver.real().topic("orders", 12, 1).start();
     }
 
     @AfterAll

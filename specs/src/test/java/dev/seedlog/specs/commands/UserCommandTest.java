@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.cli.ExitStatus;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ class UserCommandTest {
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
-    private final RealCluster cluster = SeedlogCluster.real()
+    private final RealCluster cluster = ClusterDriver.real()
             .config("listeners", "SASL_PLAINTEXT://localhost:0,PLAINTEXT://localhost:0,CONTROLLER://localhost:0")
             .config("listener.security.protocol.map",
                     "SASL_PLAINTEXT:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT")

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.cli.ExitStatus;
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 /** A command that waits for long says what it waits for. */
 class WaitNoticesTest {
 
-    private static void awaitNotice(SeedlogCluster cluster, CommandRun run, String notice) {
+    private static void awaitNotice(ClusterDriver cluster, CommandRun run, String notice) {
         cluster.awaitUntil(() -> run.err().contains(notice));
     }
 
     @Test
     void eachWaitIsNamedOnce() throws IOException {
-        try (RealCluster cluster = SeedlogCluster.real().topic("orders", 1, 1).start();
+        try (RealCluster cluster = ClusterDriver.real().topic("orders", 1, 1).start();
                 PipedOutputStream keyboard = new PipedOutputStream()) {
             CommandRun list = CommandRun.against("localhost:1").withWaitNotices().start("topic list --timeout 1h");
             awaitNotice(cluster, list, "seedlog topic list: waiting to connect (no broker listens at localhost:1)\n");

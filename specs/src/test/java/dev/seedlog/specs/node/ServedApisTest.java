@@ -2,8 +2,8 @@ package dev.seedlog.specs.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.ApiVersionsResponse;
@@ -36,7 +36,7 @@ class ServedApisTest {
 
     @Test
     void eachListenerServesAllStableVersions() throws Exception {
-        try (RealCluster cluster = SeedlogCluster.real().start()) {
+        try (RealCluster cluster = ClusterDriver.real().start()) {
             assertEquals(stable(Api::onBroker, MISSING), told(cluster.node(1).address().port()));
             assertEquals(stable(Api::onController, MISSING_ON_CONTROLLERS),
                     told(cluster.node(1).controllerAddress().port()));
@@ -46,7 +46,7 @@ class ServedApisTest {
 
     @Test
     void anUnknownVersionOfApiVersionsGetsTheSupportedVersions() throws Exception {
-        try (RealCluster cluster = SeedlogCluster.real().start()) {
+        try (RealCluster cluster = ClusterDriver.real().start()) {
             ApiVersionsResponse response = ask(cluster.node(1).address().port(), UNKNOWN_VERSION);
             assertEquals(35, response.errorCode());
             assertEquals(Api.API_VERSIONS.id(), response.apiKeys().get(0).apiKey());

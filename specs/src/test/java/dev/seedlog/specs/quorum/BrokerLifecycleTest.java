@@ -10,10 +10,10 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.node.BrokerRegistration;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.SimOptions;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class BrokerLifecycleTest {
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).build();
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).build();
 
     private final SimulatedNode node = cluster.node(1);
 
@@ -126,7 +126,7 @@ class BrokerLifecycleTest {
         // Longer than the broker waits for a response.
         long flushNanos = Nanos.ofSeconds(6);
         SimOptions slow = SimOptions.calm().withDisk(new SimOptions.DiskOptions(flushNanos, flushNanos, 0, 1L << 33));
-        try (SimulatedCluster slowCluster = SeedlogCluster.simulated(1).options(slow).build()) {
+        try (SimulatedCluster slowCluster = ClusterDriver.simulated(1).options(slow).build()) {
             SimulatedNode slowNode = slowCluster.node(1).start();
             assertTrue(slowCluster.world().runUntil(slowNode::isServing, Nanos.ofSeconds(200)),
                     () -> "the broker is not unfenced: " + slowNode.exitReason());

@@ -14,9 +14,9 @@ import dev.seedlog.env.OpenMode;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.node.ToolShard;
 import dev.seedlog.raft.SnapshotId;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeQuorumResponse;
@@ -70,7 +70,7 @@ class KafkaDirectoryTest {
     private Path real;
 
     @AutoClose
-    private final SimulatedCluster cluster = SeedlogCluster.simulated(1).build();
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).build();
 
     private final SimulatedNode node = cluster.node(1);
 
@@ -138,7 +138,7 @@ class KafkaDirectoryTest {
 
     @Test
     void theFeaturesOfABrokersDirectoryAreThoseOfTheClusterThatItJoins() throws Exception {
-        try (SimulatedCluster joined = SeedlogCluster.simulated(2).controllers(1).brokers(1).build()) {
+        try (SimulatedCluster joined = ClusterDriver.simulated(2).controllers(1).brokers(1).build()) {
             joined.node(1).format().start();
             formatter().setNodeId(2).setClusterId(joined.clusterId()).run();
             startOnCopy(joined.node(2));
@@ -148,7 +148,7 @@ class KafkaDirectoryTest {
 
     @Test
     void aBrokerRejectsAFeatureInItsLogBeforeItChangesAFile() {
-        try (SimulatedCluster two = SeedlogCluster.simulated(3).roles("controller", "broker").start()) {
+        try (SimulatedCluster two = ClusterDriver.simulated(3).roles("controller", "broker").start()) {
             SimulatedNode broker = two.node(2).stop();
             broker.run((env, control) -> new ToolShard(() -> {
                 appendFeature(broker, env.disk(), "group.version");

@@ -1,7 +1,7 @@
 package dev.seedlog.specs.quorum;
 
 import dev.seedlog.sim.cluster.ReplicaLog;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.SimulatedNode;
 
 /** Reads the state of a node's replica of the metadata log from its metrics and its disk. */
 final class MetadataLogs {

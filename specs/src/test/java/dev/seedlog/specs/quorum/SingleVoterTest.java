@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.metadata.ConfigsImage;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ class SingleVoterTest {
 
     /** The node listens for the requests of controllers only if it has quorum settings. */
     private static SimulatedCluster.Builder oneVoter(long seed, boolean hasSnapshots) {
-        return SeedlogCluster.simulated(seed).config("controller.quorum.bootstrap.servers", "broker:9093")
+        return ClusterDriver.simulated(seed).config("controller.quorum.bootstrap.servers", "broker:9093")
                 .configs(hasSnapshots ? MANY_SNAPSHOTS : Map.of());
     }
 

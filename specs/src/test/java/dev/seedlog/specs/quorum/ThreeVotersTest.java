@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.raft.QuorumStateFile;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.SimDisk;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +31,7 @@ class ThreeVotersTest {
      * The voters keep no data before their newest snapshot, except the previous snapshot, and write no idle records.
      */
     private static SimulatedCluster.Builder threeVoters(long seed) {
-        return SeedlogCluster.simulated(seed).randomConditions().roles("controller", "controller", "controller")
+        return ClusterDriver.simulated(seed).randomConditions().roles("controller", "controller", "controller")
                 .config("metadata.max.retention.bytes", "0").config("metadata.max.idle.interval.ms", "0");
     }
 

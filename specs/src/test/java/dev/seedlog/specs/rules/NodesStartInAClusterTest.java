@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * No test starts a node except through {@code SeedlogCluster}, or through a run of the simulator. Another harness would
+ * No test starts a node except through {@code ClusterDriver}, or through a run of the simulator. Another harness would
  * run without the oracle. The rule reads sources, because the tests of other modules need not be compiled.
  */
 class NodesStartInAClusterTest {
@@ -48,7 +48,7 @@ class NodesStartInAClusterTest {
         }
         assertTrue(tests.stream().anyMatch(file -> file.endsWith("SimulatedClusterTest.java")), "no tests were found");
         assertEquals(List.of(), startingNodes(tests),
-                "start nodes with SeedlogCluster.simulated(seed) or SeedlogCluster.real()");
+                "start nodes with ClusterDriver.simulated(seed) or ClusterDriver.real()");
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class NodesStartInAClusterTest {
 
     @Test
     void aTestThatUsesAClusterIsAccepted() throws IOException {
-        assertEquals(List.of(), startingNodes(List.of(write("GoodTest", "SeedlogCluster.simulated(1).start();"))));
+        assertEquals(List.of(), startingNodes(List.of(write("GoodTest", "ClusterDriver.simulated(1).start();"))));
     }
 
     private Path write(String name, String statement) {

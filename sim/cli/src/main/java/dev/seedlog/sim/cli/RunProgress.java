@@ -1,10 +1,10 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.simworld.SimWorld;
-import dev.seedlog.testkit.SimulatedCluster;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the virtual time of a single run, for its progress line and its log. */

@@ -2,9 +2,9 @@ package dev.seedlog.sim.cli;
 
 import dev.seedlog.logging.LogOutput;
 import dev.seedlog.logging.ThreadLog;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
-import dev.seedlog.testkit.SimulatedCluster;
 import java.util.Locale;
 
 /** Gives the log lines of a run its virtual time and the simulated node. Each run has a thread of its own. */

@@ -1,8 +1,8 @@
 package dev.seedlog.specs.broker.badinput;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ApiVersionsRequest;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.Batches;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.ClusterNode;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.testkit.ClusterNode;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateTopicsRequest;
@@ -35,12 +35,12 @@ abstract class BadInputTest {
     private static final Duration SILENCE = Duration.ofMillis(5);
 
     private final List<Long> acknowledged = new ArrayList<>();
-    private SeedlogCluster cluster;
+    private ClusterDriver cluster;
     private ClusterNode node;
     private WireClient client;
 
     /** Starts a cluster of one node. */
-    abstract SeedlogCluster startCluster();
+    abstract ClusterDriver startCluster();
 
     @BeforeEach
     void acknowledgeSomething() {
@@ -54,7 +54,7 @@ abstract class BadInputTest {
     /** After all invalid requests and a kill, exactly the acknowledged records exist. */
     @AfterEach
     void nothingAcknowledgedIsLost() {
-        try (SeedlogCluster closed = cluster) {
+        try (ClusterDriver closed = cluster) {
             assertEquals(acknowledged,
                     DataPath.baseOffsets(DataPath.fetch(cluster.connect(node.address()), TOPIC, 0, 0)));
             node.kill().restart();

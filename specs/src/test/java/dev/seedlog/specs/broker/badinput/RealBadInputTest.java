@@ -1,6 +1,6 @@
 package dev.seedlog.specs.broker.badinput;
 
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
 import org.junit.jupiter.api.Tag;
 
 /** On real sockets and files. */
@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 class RealBadInputTest extends BadInputTest {
 
     @Override
-    SeedlogCluster startCluster() {
-        return SeedlogCluster.simulated(99).start();
+    ClusterDriver startCluster() {
+        return ClusterDriver.simulated(99).start();
     }
 }

@@ -1,6 +1,6 @@
 package dev.seedlog.specs.broker.badinput;
 
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +14,7 @@ class SimBadInputTest extends BadInputTest {
     private int shards;
 
     @Override
-    SeedlogCluster startCluster() {
-        return SeedlogCluster.simulated(1).shards(shards).start();
+    ClusterDriver startCluster() {
+        return ClusterDriver.simulated(1).shards(shards).start();
     }
 }

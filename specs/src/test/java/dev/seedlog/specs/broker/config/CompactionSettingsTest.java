@@ -3,10 +3,10 @@ package dev.seedlog.specs.broker.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.Texts;
-import dev.seedlog.testkit.SimulatedCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

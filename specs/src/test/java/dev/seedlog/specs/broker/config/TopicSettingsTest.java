@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.Batches;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.Texts;
-import dev.seedlog.testkit.SimulatedCluster;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;

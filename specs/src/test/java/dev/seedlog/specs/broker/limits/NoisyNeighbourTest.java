@@ -3,12 +3,12 @@ package dev.seedlog.specs.broker.limits;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.LogObserver;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterClientQuotasRequest;
 import dev.seedlog.wire.message.AlterClientQuotasResponse;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.seedlog.real.TestCertificates;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.wire.Damage;
-import dev.seedlog.testkit.WireClient;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import java.io.DataInputStream;

@@ -1,15 +1,15 @@
 package dev.seedlog.specs.broker.real;
 
-import dev.seedlog.testkit.RealCluster;
-import dev.seedlog.testkit.RealClusterNode;
-import dev.seedlog.testkit.SeedlogCluster;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
+import dev.seedlog.sim.driver.RealClusterNode;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.Parameter;
 
-/** Gives each test a real {@link SeedlogCluster} of one node, for Kafka's own clients. */
+/** Gives each test a real {@link ClusterDriver} of one node, for Kafka's own clients. */
 public abstract class RealSingleNodeTest {
 
     private static final int SHARDS = Integer.getInteger("seedlog.test.shards", 1);
@@ -32,7 +32,7 @@ public abstract class RealSingleNodeTest {
 
     @BeforeEach
     final void startCluster() {
-        cluster = SeedlogCluster.real().shards(shards).config("group.initial.rebalance.delay.ms", "0")
+        cluster = ClusterDriver.real().shards(shards).config("group.initial.rebalance.delay.ms", "0")
                 .configs(config()).start();
         node = cluster.node(1);
     }

@@ -8,11 +8,11 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.client.AdminCall;
 import dev.seedlog.client.ConfigCalls;
 import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
 import dev.seedlog.specs.broker.SingleNodeTest;
-import dev.seedlog.testkit.SeedlogCluster;
-import dev.seedlog.testkit.SimulatedCluster;
-import dev.seedlog.testkit.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterReplicaLogDirsResponse;
@@ -75,7 +75,7 @@ class CordonedDirectoriesTest extends SingleNodeTest {
 
     @Test
     void anEarlierMetadataVersionRejectsTheSetting() {
-        try (SimulatedCluster old = SeedlogCluster.simulated(2).brokers(2).metadataVersion("4.2").start()) {
+        try (SimulatedCluster old = ClusterDriver.simulated(2).brokers(2).metadataVersion("4.2").start()) {
             assertEquals(ErrorCode.INVALID_CONFIG, cordon(old.node(2), "*"));
         }
     }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
-import dev.seedlog.testkit.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

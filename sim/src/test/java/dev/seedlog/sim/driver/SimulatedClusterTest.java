@@ -1,6 +1,6 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
-import static dev.seedlog.testkit.SeedlogCluster.simulated;
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -46,7 +46,7 @@ class SimulatedClusterTest {
     @Test
     void aKilledLeaderLeavesTheIsrAndIsBackInTheEnd() {
         SimulatedCluster closed;
-        try (var cluster = SeedlogCluster.simulated(7).brokers(3).topic("orders", 6, 3).start()) {
+        try (var cluster = ClusterDriver.simulated(7).brokers(3).topic("orders", 6, 3).start()) {
             var leader = cluster.leaderOf("orders", 0).kill();
             cluster.awaitUntil(() -> !cluster.isrOf("orders", 0).contains(leader.id()));
             assertNotEquals(leader, cluster.leaderOf("orders", 0));

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
@@ -72,7 +72,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     private boolean hasFailed;
     private boolean isClosed;
 
-    /** Describes a simulated cluster. {@link SeedlogCluster#simulated} creates it. */
+    /** Describes a simulated cluster. {@link ClusterDriver#simulated} creates it. */
     public static final class Builder extends ClusterBuilder<Builder> {
 
         private final long seed;

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.HostPort;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster in the test's JVM, on real sockets and files. Any Kafka client can use it:
  *
  * <pre>{@code
- * try (var cluster = SeedlogCluster.real().brokers(3).topic("orders", 6, 3).start()) {
+ * try (var cluster = ClusterDriver.real().brokers(3).topic("orders", 6, 3).start()) {
  *     var service = OrderService.start(cluster.bootstrapServers());
  *     cluster.leaderOf("orders", 0).kill();
  *     cluster.awaitUntil(service::hasShippedAll);
@@ -71,7 +71,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
     private boolean hasFailed;
     private boolean isClosed;
 
-    /** Describes a real cluster. {@link SeedlogCluster#real} creates it. */
+    /** Describes a real cluster. {@link ClusterDriver#real} creates it. */
     public static final class Builder extends ClusterBuilder<Builder> {
 
         Builder() {

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.event.Event;

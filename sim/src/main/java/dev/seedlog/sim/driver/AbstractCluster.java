@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <N> the type of the nodes
  */
-abstract class AbstractCluster<N extends ClusterNode> implements SeedlogCluster {
+abstract class AbstractCluster<N extends ClusterNode> implements ClusterDriver {
 
     /** The time limit of every method that waits. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RealClusterFaultsTest {
 
     private static RealCluster.Builder quickToFence() {
-        return SeedlogCluster.real()
+        return ClusterDriver.real()
                 .config("broker.session.timeout.ms", "1500")
                 .config("broker.heartbeat.interval.ms", "100")
                 .config("offsets.topic.num.partitions", "2");
@@ -33,7 +33,7 @@ class RealClusterFaultsTest {
 
     @Test
     void onlyAStopLeavesTheFileOfACleanShutdown() throws IOException {
-        try (RealCluster cluster = SeedlogCluster.real().topic("orders", 1, 1).start()) {
+        try (RealCluster cluster = ClusterDriver.real().topic("orders", 1, 1).start()) {
             RealClusterNode node = cluster.node(1);
             HostPort address = node.address();
             Path file = node.directory().resolve(".kafka_cleanshutdown");
@@ -70,7 +70,7 @@ class RealClusterFaultsTest {
 
     @Test
     void theFirstControllerOfDynamicVotersLeads() {
-        try (RealCluster cluster = SeedlogCluster.real().brokers(2).dynamicVoters().start()) {
+        try (RealCluster cluster = ClusterDriver.real().brokers(2).dynamicVoters().start()) {
             assertEquals(1, cluster.activeController().id());
         }
     }
@@ -79,8 +79,8 @@ class RealClusterFaultsTest {
     void twoClustersShareNothingAndLeaveNothingBehind() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         RealClusterNode node;
-        try (RealCluster one = SeedlogCluster.real().topic("orders", 1, 1).start();
-                RealCluster other = SeedlogCluster.real().start()) {
+        try (RealCluster one = ClusterDriver.real().topic("orders", 1, 1).start();
+                RealCluster other = ClusterDriver.real().start()) {
             assertEquals(List.of(), other.isrOf("orders", 0));
             assertNotEquals(one.bootstrapServers(), other.bootstrapServers());
             node = one.node(1).pause();
@@ -95,7 +95,7 @@ class RealClusterFaultsTest {
 
     @Test
     void aClosedClusterRejectsStartsAndWaits() {
-        RealCluster cluster = SeedlogCluster.real().start();
+        RealCluster cluster = ClusterDriver.real().start();
         cluster.close();
         cluster.close();
         assertThrows(IllegalStateException.class, cluster.node(1)::start);
@@ -114,7 +114,7 @@ class RealClusterFaultsTest {
 
     @Test
     void anExitFailsTheTestUnlessItIsExpected() {
-        try (RealCluster cluster = SeedlogCluster.real().start()) {
+        try (RealCluster cluster = ClusterDriver.real().start()) {
             RealClusterNode node = cluster.node(1).stop().config("listener.security.protocol.map",
                     "PLAINTEXT:SSL,CONTROLLER:PLAINTEXT");
             assertEquals(2, node.start().awaitExit().exitStatus());

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.metadata.ClusterFeatures;
@@ -131,7 +131,7 @@ public abstract class ClusterBuilder<B extends ClusterBuilder<B>> {
     }
 
     /** Starts the cluster, and waits until all nodes serve and all topics exist. The caller must close it. */
-    public abstract SeedlogCluster start();
+    public abstract ClusterDriver start();
 
     @SuppressWarnings("unchecked")
     private B self() {

@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * A cluster of brokers and controllers for one test.
  *
  * <pre>{@code
- * try (var cluster = SeedlogCluster.simulated(7).brokers(3).topic("orders", 6, 3).start()) {
+ * try (var cluster = ClusterDriver.simulated(7).brokers(3).topic("orders", 6, 3).start()) {
  *     var leader = cluster.leaderOf("orders", 0).kill();
  *     cluster.awaitUntil(() -> !cluster.isrOf("orders", 0).contains(leader.id()));
  * }
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  *
  * <p>One thread at a time may use a cluster. Different clusters are independent.
  */
-public interface SeedlogCluster extends AutoCloseable {
+public interface ClusterDriver extends AutoCloseable {
 
     /**
      * Begins to describe a cluster in a simulation: time, network and disks are virtual, and the test's thread runs all

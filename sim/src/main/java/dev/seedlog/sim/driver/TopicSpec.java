@@ -1,4 +1,4 @@
-package dev.seedlog.testkit;
+package dev.seedlog.sim.driver;
 
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableReplicaAssignment;
