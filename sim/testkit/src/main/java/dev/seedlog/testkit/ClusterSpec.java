@@ -1,0 +1,108 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.Spelling;
+import dev.seedlog.base.config.ConfigDefinition;
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.ConfigKey;
+import dev.seedlog.base.config.ListenerKey;
+import dev.seedlog.node.Topology;
+import dev.seedlog.sim.driver.ClusterBuilder;
+import dev.seedlog.sim.driver.TopicSpec;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The validated description of a user's cluster in either world.
+ *
+ * @param brokers the number of brokers
+ * @param topics the topics that exist from the start
+ * @param partitions the number of partitions of these topics, and of those that clients create without a number
+ * @param config the user's settings of all brokers, which win over the kit's defaults
+ */
+record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String, String> config) {
+
+    /** All brokers vote, and share the test's heap. */
+    private static final int MAX_BROKERS = 9;
+
+    /** The settings that give a broker its place in the cluster. */
+    private static final Set<String> RESERVED = Set.of("node.id", "broker.id", "process.roles", "listeners",
+            "advertised.listeners", "listener.security.protocol.map", "inter.broker.listener.name",
+            "security.inter.broker.protocol", "controller.listener.names", Topology.STATIC_VOTERS,
+            Topology.BOOTSTRAP_CONTROLLERS, "log.dir", "log.dirs", "metadata.log.dir");
+
+    ClusterSpec {
+        if (brokers < 1 || brokers > MAX_BROKERS) {
+            throw new IllegalArgumentException("brokers must be from 1 to " + MAX_BROKERS + ", not " + brokers);
+        }
+        requirePartitions(partitions);
+        topics = topics.stream().distinct().toList();
+        config = Collections.unmodifiableMap(new TreeMap<>(config));
+        config.forEach(ClusterSpec::validate);
+    }
+
+    /**
+     * Reads the values of an annotation.
+     *
+     * @param config settings as {@code name=value}
+     * @throws IllegalArgumentException for a bad count, an unknown setting or an invalid value
+     */
+    static ClusterSpec of(int brokers, String[] topics, int partitions, String[] config) {
+        Map<String, String> settings = new TreeMap<>();
+        for (String setting : config) {
+            String[] parts = setting.split("=", 2);
+            if (parts.length < 2) {
+                throw new IllegalArgumentException("the setting '" + setting + "' has no value: write name=value");
+            }
+            settings.put(parts[0].strip(), parts[1].strip());
+        }
+        return new ClusterSpec(brokers, List.of(topics), partitions, settings);
+    }
+
+    /** Sets the brokers, the defaults for tests, the user's settings and the topics. */
+    void applyTo(ClusterBuilder<?> builder) {
+        Topology topology = Topology.combined(brokers);
+        builder.brokers(brokers)
+                .config("num.partitions", String.valueOf(partitions))
+                .config("default.replication.factor", String.valueOf(topology.defaultReplicationFactor()))
+                .config("min.insync.replicas", String.valueOf(topology.defaultMinInSyncReplicas()))
+                .config("offsets.topic.num.partitions", String.valueOf(brokers))
+                .config("transaction.state.log.num.partitions", String.valueOf(brokers))
+                .config("group.initial.rebalance.delay.ms", "0")
+                .config("group.min.session.timeout.ms", "100")
+                .configs(config);
+        topics.forEach(name -> builder.topic(TopicSpec.named(name).partitions(partitions)));
+    }
+
+    static void requirePartitions(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("partitions must be at least 1, not " + count);
+        }
+    }
+
+    private static void validate(String name, String value) {
+        if (RESERVED.contains(name)) {
+            throw new IllegalArgumentException("the test kit sets '" + name + "' for each broker: remove the setting");
+        }
+        ConfigKey key = ListenerKey.parse(name).map(ListenerKey::key)
+                .or(() -> ConfigDefinition.BROKER.find(name))
+                .orElseThrow(() -> new IllegalArgumentException("brokers have no setting '" + name + "'" + hint(name)));
+        try {
+            key.parse(value);
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static String hint(String name) {
+        if (ConfigDefinition.TOPIC.find(name).isPresent()) {
+            return "; it is a setting of topics, which createTopic accepts";
+        }
+        int keyStart = name.startsWith(ListenerKey.PREFIX) ? name.indexOf('.', ListenerKey.PREFIX.length()) + 1 : 0;
+        return Spelling.closest(name.substring(keyStart), ConfigDefinition.BROKER.names())
+                .map(key -> Spelling.hint(name.substring(0, keyStart) + key))
+                .orElse("");
+    }
+}
