@@ -15,10 +15,14 @@ final class ZstdCompressor extends Compressor {
     private final ZstdCompressCtx context = new ZstdCompressCtx();
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
     private final int level;
+    private final ZstdStream stream;
+    private EndDirective directive = EndDirective.CONTINUE;
     private boolean started;
 
     ZstdCompressor(int level) {
         this.level = level;
+        this.stream = new ZstdStream((to, from) -> context.compressByteBufferStream(to, from, directive),
+                (to, from) -> context.compressDirectByteBufferStream(to, from, directive));
     }
 
     @Override
@@ -35,11 +39,11 @@ final class ZstdCompressor extends Compressor {
             context.setLevel(last ? level : Math.min(level, MAX_STREAMING_LEVEL));
         }
         ByteBuffer piece = ByteBuffer.wrap(source, from, lengthBytes);
+        directive = last ? EndDirective.END : EndDirective.CONTINUE;
         int at = targetOffset;
         boolean flushed;
         do {
-            flushed = context.compressByteBufferStream(chunk.clear(), piece,
-                    last ? EndDirective.END : EndDirective.CONTINUE);
+            flushed = stream.advance(chunk.clear(), piece);
             target.putBytes(at, chunk.array(), 0, chunk.position());
             at += chunk.position();
         } while (last ? !flushed : piece.hasRemaining());

@@ -11,6 +11,8 @@ final class ZstdDecompressor extends Decompressor {
     private static final int PIECE_BYTES = 16 * 1_024;
 
     private final ZstdDecompressCtx context = new ZstdDecompressCtx();
+    private final ZstdStream stream = new ZstdStream((to, from) -> context.decompressByteBufferStream(to, from),
+            context::decompressDirectByteBufferStream);
     private final ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);
 
     // The library reads heap buffers. A view of an array is kept until another array is used.
@@ -36,7 +38,7 @@ final class ZstdDecompressor extends Decompressor {
                     return 0;
                 }
                 window.clear();
-                frameOpen = !context.decompressByteBufferStream(window, piece);
+                frameOpen = !stream.advance(window, piece);
                 if (window.position() > 0) {
                     return window.position();
                 }

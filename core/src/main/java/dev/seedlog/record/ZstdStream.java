@@ -1,0 +1,52 @@
+package dev.seedlog.record;
+
+import java.nio.ByteBuffer;
+import java.util.function.BiPredicate;
+
+/**
+ * Calls a streaming function of zstd-jni with heap buffers.
+ *
+ * <p>An embedded node gets the library's version from the application's kafka-clients. That version may accept only
+ * direct buffers, as 1.5.6 does. Only then are the bytes copied.
+ */
+final class ZstdStream {
+
+    private final BiPredicate<ByteBuffer, ByteBuffer> onHeap;
+    private final BiPredicate<ByteBuffer, ByteBuffer> direct;
+    private ByteBuffer directTarget = ByteBuffer.allocate(0);
+    private ByteBuffer directSource = ByteBuffer.allocate(0);
+    private boolean acceptsHeapBuffers = true;
+
+    /**
+     * Takes both variants of a function of target and source.
+     *
+     * @param onHeap a lambda, because a reference to a missing method fails before its call
+     */
+    ZstdStream(BiPredicate<ByteBuffer, ByteBuffer> onHeap, BiPredicate<ByteBuffer, ByteBuffer> direct) {
+        this.onHeap = onHeap;
+        this.direct = direct;
+    }
+
+    /** Advances the positions of both buffers, and returns whether the frame is complete and flushed. */
+    boolean advance(ByteBuffer target, ByteBuffer source) {
+        if (acceptsHeapBuffers) {
+            try {
+                return onHeap.test(target, source);
+            } catch (NoSuchMethodError e) {
+                acceptsHeapBuffers = false;
+            }
+        }
+        directTarget = withRoom(directTarget, target.remaining());
+        directSource = withRoom(directSource, source.remaining()).put(0, source, source.position(), source.remaining());
+        boolean isComplete = direct.test(directTarget, directSource);
+        source.position(source.position() + directSource.position());
+        target.put(directTarget.flip());
+        return isComplete;
+    }
+
+    private static ByteBuffer withRoom(ByteBuffer buffer, int lengthBytes) {
+        return buffer.isDirect() && buffer.capacity() >= lengthBytes
+                ? buffer.clear().limit(lengthBytes)
+                : ByteBuffer.allocateDirect(lengthBytes);
+    }
+}
