@@ -30,6 +30,10 @@ for folder in "$release"/repository/dev/seedlog/seedlog-*/; do
     done
 done
 
+for artifact in $(grep -o 'seedlog-[a-z-]*' ci/artifacts/bom/pom.xml); do
+    [[ -d $release/repository/dev/seedlog/$artifact ]] || fail "the release lacks $artifact"
+done
+
 cp -r ci/artifacts/example "$work/"
 ./mvnw -q -B -f "$work/example" test -DargLine=-Xmx512m \
     "-Dmaven.repo.local=$work/repository" "-Dseedlog.version=$version" \

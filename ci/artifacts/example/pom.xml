@@ -38,7 +38,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.seedlog</groupId>
-      <artifactId>seedlog-sim</artifactId>
+      <artifactId>seedlog-test</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

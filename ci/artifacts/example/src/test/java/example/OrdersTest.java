@@ -3,7 +3,7 @@ package example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.sim.driver.ClusterDriver;
-import java.util.Map;
+import dev.seedlog.testkit.SeedlogCluster;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -14,8 +14,8 @@ class OrdersTest {
 
     @Test
     void kafkasProducerWritesToANodeInThisProcess() throws Exception {
-        try (var cluster = ClusterDriver.real().topic("orders", 1, 1).start();
-                var producer = new KafkaProducer<>(Map.of("bootstrap.servers", cluster.bootstrapServers()),
+        try (var cluster = SeedlogCluster.real().topics("orders").start();
+                var producer = new KafkaProducer<>(cluster.clientConfig(),
                         new StringSerializer(), new StringSerializer())) {
             assertEquals(0, producer.send(new ProducerRecord<>("orders", "hello")).get().offset());
         }

@@ -42,8 +42,8 @@ public final class RealClusterNode implements ClusterNode {
     private final Path directory;
     private final Map<String, @Nullable String> overrides = new TreeMap<>();
     private final Map<String, Integer> portsByListener = new TreeMap<>();
-    private @Nullable RealNode process;
-    private NodeStatus status = new NodeStatus();
+    private volatile @Nullable RealNode process;
+    private volatile NodeStatus status = new NodeStatus();
     /** Whether an exit of the last process would fail the test. */
     private boolean isWatched;
 
@@ -78,6 +78,15 @@ public final class RealClusterNode implements ClusterNode {
     @Override
     public HostPort address() {
         return addressOf(ProcessRole.BROKER);
+    }
+
+    /** The address of the listener with this name. */
+    public HostPort address(String listenerName) {
+        return listeners().stream()
+                .filter(listener -> listener.name().equals(listenerName))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(this + " has no listener " + listenerName))
+                .advertised();
     }
 
     @Override

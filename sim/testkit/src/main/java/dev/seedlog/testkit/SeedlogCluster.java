@@ -1,0 +1,158 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
+import dev.seedlog.sim.driver.RealClusterNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A cluster in the test's JVM, on free ports of {@code localhost} and in a temporary directory.
+ *
+ * <pre>{@code
+ * try (var cluster = SeedlogCluster.real().brokers(3).topics("orders").start();
+ *         var producer = new KafkaProducer<>(cluster.clientConfig(), serializer, serializer)) {
+ *     cluster.leaderOf("orders", 0).kill();
+ *     producer.send(new ProducerRecord<>("orders", "a book")).get();
+ * }
+ * }</pre>
+ *
+ * <p>{@link EmbeddedSeedlog} starts and closes one for a JUnit class. Clusters are independent of each other. Several
+ * threads may use a cluster, but only one at a time may stop or start its brokers.
+ */
+public final class SeedlogCluster extends DrivenCluster implements AutoCloseable {
+
+    /** Shorter than Kafka's defaults, because a test waits for the first election and for each failover. */
+    private static final Map<String, String> TIMEOUTS = Map.of(
+            "controller.quorum.election.timeout.ms", "200",
+            "controller.quorum.election.backoff.max.ms", "200",
+            "broker.heartbeat.interval.ms", "250",
+            "broker.session.timeout.ms", "3000");
+
+    private final RealCluster driver;
+    private final ClientListener listener;
+
+    private SeedlogCluster(RealCluster driver, ClientListener listener) {
+        super(driver);
+        this.driver = driver;
+        this.listener = listener;
+    }
+
+    /** Begins to describe a cluster on real sockets. The default is one broker without topics and security. */
+    public static Builder real() {
+        return new Builder();
+    }
+
+    static SeedlogCluster start(ClusterSpec spec, Security security) {
+        AgronaExport.ensure();
+        ClientListener listener = new ClientListener(security);
+        RealCluster.Builder builder = ClusterDriver.real().configs(TIMEOUTS).configs(listener.brokerConfig());
+        spec.applyTo(builder);
+        String superUsers = spec.config().get("super.users");
+        builder.config("super.users", ClientListener.SUPER_USERS + (superUsers == null ? "" : ";" + superUsers));
+        return new SeedlogCluster(builder.start(), listener);
+    }
+
+    @Override
+    public String bootstrapServers() {
+        return driver.brokers().stream()
+                .map(node -> node.address(listener.name()).toString())
+                .collect(Collectors.joining(","));
+    }
+
+    /**
+     * The settings with which a producer, a consumer, an admin client or Kafka Streams connects: {@code
+     * bootstrap.servers}, and those for the cluster's {@link Security}.
+     *
+     * @return a new map, to which the caller may add
+     */
+    public Map<String, Object> clientConfig() {
+        Map<String, Object> config = new TreeMap<>(listener.clientConfig());
+        config.put("bootstrap.servers", bootstrapServers());
+        return config;
+    }
+
+    /** Ends all faults, and waits until all brokers serve. */
+    void recover() {
+        heal();
+        for (RealClusterNode node : driver.nodes()) {
+            if (node.isRunning()) {
+                node.resume();
+            } else {
+                node.start();
+            }
+        }
+        driver.awaitServing();
+    }
+
+    /**
+     * Kills the brokers, frees their ports and deletes their data. A second call does nothing.
+     *
+     * @throws AssertionError if a broker has exited by itself
+     */
+    @Override
+    public void close() {
+        driver.close();
+    }
+
+    @Override
+    public String toString() {
+        return "Seedlog at " + bootstrapServers();
+    }
+
+    /** Describes a cluster. It has the options of {@link EmbeddedSeedlog}. */
+    public static final class Builder {
+
+        private final List<String> topics = new ArrayList<>();
+        private final Map<String, String> config = new TreeMap<>();
+        private int brokers = 1;
+        private int partitions = 1;
+        private Security security = Security.PLAINTEXT;
+
+        private Builder() {
+        }
+
+        /** Sets the number of brokers, from 1 to 9. A cluster needs three to survive the failure of one. */
+        public Builder brokers(int count) {
+            brokers = count;
+            return this;
+        }
+
+        /** Adds topics that exist from the start. */
+        public Builder topics(String... names) {
+            topics.addAll(List.of(names));
+            return this;
+        }
+
+        /** Sets the number of partitions of the {@link #topics} and of auto-created topics; 1 by default. */
+        public Builder partitions(int count) {
+            partitions = count;
+            return this;
+        }
+
+        /** Sets a setting of all brokers, by its name in Kafka's {@code server.properties}. */
+        public Builder config(String name, String value) {
+            config.put(name, Objects.requireNonNull(value, () -> "the setting '" + name + "' has no value"));
+            return this;
+        }
+
+        /** Requires TLS, a login or both of clients. */
+        public Builder security(Security protocol) {
+            security = protocol;
+            return this;
+        }
+
+        /**
+         * Starts the cluster, and waits until all brokers serve and all topics exist. The caller must close it.
+         *
+         * @throws IllegalArgumentException for a bad count, an unknown setting or an invalid value
+         */
+        public SeedlogCluster start() {
+            return SeedlogCluster.start(new ClusterSpec(brokers, topics, partitions, config), security);
+        }
+    }
+}

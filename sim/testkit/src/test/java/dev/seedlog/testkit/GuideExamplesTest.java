@@ -1,0 +1,39 @@
+package dev.seedlog.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each block of Java in the kit's guides is a part of {@code sim/examples}, which {@code ci/examples.sh} runs. */
+class GuideExamplesTest {
+
+    private static final Pattern JAVA_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+
+    @ParameterizedTest
+    @ValueSource(strings = "specs/guides/embedded.md")
+    void eachBlockIsInAnExample(String guide) throws IOException {
+        StringBuilder sources = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of("../examples/src"))) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                sources.append(withoutBlanks(Files.readString(file)));
+            }
+        }
+        List<String> blocks = JAVA_BLOCK.matcher(Files.readString(Path.of("../..", guide))).results()
+                .map(block -> block.group(1))
+                .toList();
+        assertFalse(blocks.isEmpty());
+        assertEquals(List.of(), blocks.stream().filter(block -> sources.indexOf(withoutBlanks(block)) < 0).toList());
+    }
+
+    private static String withoutBlanks(String text) {
+        return text.replaceAll("\\s", "");
+    }
+}
