@@ -10,7 +10,7 @@ build_testkit() {
 maven_with_testkit() {
     local repository=$PWD/$1/target/repository version pom artifact folder jar
     version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
-    rm -rf "$repository/dev/seedlog"
+    rm -rf "$repository/dev/seedlog" "$1/target/surefire-reports"
     mkdir -p "$repository/dev"
     for folder in "$HOME"/.m2/repository/*; do
         [[ ! -d $folder || -e $repository/${folder##*/} ]] || ln -sf "$folder" "$repository/"

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -107,6 +108,16 @@ class SeedlogClusterTest {
                 config.compute("sasl.jaas.config", (name, login) -> login.toString().replace("secret", "guess"));
                 assertDenied(SaslAuthenticationException.class, config);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lz4, zstd", "zstd, snappy", "snappy, lz4"})
+    void aBrokerRecompressesWithTheLibrariesOfKafkaClients(String from, String to) throws Exception {
+        try (var cluster = withOrders().config("compression.type", to).start()) {
+            Map<String, Object> config = cluster.clientConfig();
+            config.put("compression.type", from);
+            assertEquals(0, produce(config));
         }
     }
 
