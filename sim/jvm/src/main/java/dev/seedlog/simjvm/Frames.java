@@ -1,0 +1,58 @@
+package dev.seedlog.simjvm;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the application's code in stack traces. */
+public final class Frames {
+
+    private static final int MAX_FRAMES = 8;
+    private static final List<String> SIMULATOR = List.of("dev.seedlog.sim", "dev.seedlog.testkit.");
+    private static final List<String> JDK = List.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
+    private static final List<String> LIBRARIES = List.of("org.apache.kafka.", "org.springframework.", "org.junit.",
+            "org.assertj.", "org.hamcrest.", "org.mockito.", "org.awaitility.", "net.jqwik.", "kotlin.", "scala.");
+
+    private Frames() {
+    }
+
+    /** Whether a class belongs neither to the JDK nor to Seedlog, Kafka, Spring or a test library. */
+    public static boolean isApplication(String className) {
+        return !isIn(LIBRARIES, className) && !isPlatform(className);
+    }
+
+    private static boolean isPlatform(String className) {
+        return isIn(JDK, className) || isIn(SIMULATOR, className) || className.contains("$$Lambda");
+    }
+
+    private static boolean isIn(List<String> prefixes, String className) {
+        for (String prefix : prefixes) {
+            if (className.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The innermost frame of the application, or else of a library. */
+    public static String caller(StackTraceElement[] stack) {
+        return Stream.of(stack).filter(frame -> isApplication(frame.getClassName())).findFirst()
+                .or(() -> Stream.of(stack).filter(frame -> !isPlatform(frame.getClassName())).findFirst())
+                .map(Frames::text).orElse("the JDK");
+    }
+
+    /** The application's frames, each with the method that it calls, as indented lines; empty without any. */
+    static String lines(StackTraceElement[] stack) {
+        return IntStream.range(0, stack.length)
+                .filter(i -> isApplication(stack[i].getClassName()) || i + 1 < stack.length
+                        && isApplication(stack[i + 1].getClassName()) && !isIn(SIMULATOR, stack[i].getClassName())
+                        && !stack[i].getClassName().contains("$$Lambda"))
+                .limit(MAX_FRAMES).mapToObj(i -> "\n      at " + text(stack[i])).collect(Collectors.joining());
+    }
+
+    private static String text(StackTraceElement frame) {
+        return new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
+                frame.getLineNumber()).toString();
+    }
+}

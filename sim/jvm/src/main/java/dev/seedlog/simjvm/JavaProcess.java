@@ -1,0 +1,308 @@
+package dev.seedlog.simjvm;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.ShardMessage;
+import dev.seedlog.env.ShardProgram;
+import dev.seedlog.env.Timer;
+import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.HookedProcess;
+import dev.seedlog.simjvm.hook.ThreadHooks;
+import dev.seedlog.simworld.SimNode;
+import dev.seedlog.simworld.SimWorld;
+import java.io.PrintStream;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.channels.spi.SelectorProvider;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MessageFormatter;
+
+/** One life of a Java process, as the program of a shard. Its threads run at the end of each turn. */
+final class JavaProcess implements ShardProgram, HookedProcess {
+
+    /** Threads that only wake each other must let time pass, too. */
+    private static final int MAX_SWITCHES_IN_TURN = 1_000;
+
+    private final SimWorld world;
+    private final SimNode machine;
+    private final int incarnation;
+    private final Scheduler scheduler;
+    private final ShardEnv env;
+    private final NodeControl control;
+    private final SimulatedJvm.Main main;
+    private final ProcessObserver observer;
+    private final Timer nextTurn;
+    private final long seed;
+    private final List<SimulatedThread> threads = new ArrayList<>();
+    private final List<Thread> shutdownHooks = new ArrayList<>();
+    private final List<Object> pools = new ArrayList<>();
+    private final Map<String, Object> singletons = new HashMap<>();
+    private final Map<String, SplittableRandom> streams = new HashMap<>();
+    private int switchesInTurn;
+    private @Nullable String uncaught;
+    private boolean isShuttingDown;
+    private boolean hasExited;
+
+    JavaProcess(SimWorld world, Scheduler scheduler, ShardEnv env, NodeControl control, SimulatedJvm.Main main,
+            ProcessObserver observer) {
+        this.world = world;
+        this.machine = Objects.requireNonNull(world.running());
+        this.incarnation = machine.incarnation();
+        this.scheduler = scheduler;
+        this.env = env;
+        this.control = control;
+        this.main = main;
+        this.observer = observer;
+        this.nextTurn = env.timers().create("busy", () -> {});
+        this.seed = env.random().nextLong();
+    }
+
+    ShardEnv env() {
+        return env;
+    }
+
+    ProcessObserver observer() {
+        return observer;
+    }
+
+    List<SimulatedThread> threads() {
+        return threads;
+    }
+
+    boolean hasEnded() {
+        return !machine.running() || machine.incarnation() != incarnation;
+    }
+
+    // ---- turns ----
+
+    @Override
+    public void start() {
+        spawn("main", main);
+    }
+
+    private void spawn(String name, SimulatedJvm.Main code) {
+        Thread thread = new Thread(() -> {
+            try {
+                code.run();
+            } catch (Throwable e) {
+                throw Exceptions.rethrow(e);
+            }
+        }, name);
+        thread.setDaemon(false);
+        start(thread);
+    }
+
+    @Override
+    public void start(Thread thread) {
+        ThreadHooks.checkAlive();
+        SimulatedThread added = new SimulatedThread(thread, this, scheduler);
+        scheduler.add(added);
+        threads.add(added);
+    }
+
+    @Override
+    public void onMail(int fromShard, ShardMessage message) {
+        // There is one shard.
+    }
+
+    @Override
+    public void endTurn() {
+        streams.clear();
+        switchesInTurn = 0;
+        scheduler.runTurn(this);
+        if (!isShuttingDown && threads.stream().allMatch(each -> each.thread().isDaemon())) {
+            spawn("shutdown", () -> shutDown(uncaught == null ? 0 : 1, String.valueOf(uncaught)));
+            scheduler.runTurn(this);
+        }
+    }
+
+    void requestTurn() {
+        if (world.running() != machine && !hasEnded()) {
+            machine.wake();
+        }
+    }
+
+    /** Draws one of the threads that can run; null to end the turn. */
+    @Nullable SimulatedThread nextThread() {
+        if (hasExited || ++switchesInTurn > MAX_SWITCHES_IN_TURN) {
+            nextTurn.startIn(Nanos.ofMillis(1));
+            return null;
+        }
+        SimulatedThread chosen = null;
+        int candidates = 0;
+        for (SimulatedThread thread : threads) {
+            if (thread.canRun() && (++candidates == 1 || random("schedule").nextInt(candidates) == 0)) {
+                chosen = thread;
+            }
+        }
+        return chosen;
+    }
+
+    /** The streams are seeded in each turn, so a draw that a library makes once in a JVM does not shift later turns. */
+    SplittableRandom random(String stream) {
+        return streams.computeIfAbsent(stream, name -> new SplittableRandom(
+                new SplittableRandom(seed + name.hashCode()).nextLong() ^ env.clock().nanoTime()));
+    }
+
+    // ---- the end ----
+
+    /** SIGTERM. */
+    @Override
+    public void stop() {
+        spawn("shutdown", () -> shutDown(0, ""));
+    }
+
+    @Override
+    public List<Thread> shutdownHooks() {
+        return shutdownHooks;
+    }
+
+    @Override
+    public void exit(int status) {
+        String reason = Frames.caller(new Throwable().getStackTrace()) + " called System.exit(" + status + ")";
+        observer.onLog(Level.WARNING, "", reason + ", which ends only this process");
+        shutDown(status, reason);
+    }
+
+    private void shutDown(int status, String reason) {
+        if (!isShuttingDown) {
+            isShuttingDown = true;
+            List<Thread> hooks = List.copyOf(shutdownHooks);
+            hooks.forEach(Thread::start);
+            while (hooks.stream().anyMatch(Thread::isAlive)) {
+                SimulatedThread.current().yieldTurn();
+            }
+            hasExited = true;
+            if (status == 0) {
+                control.stopped();
+            } else {
+                control.fatal(status, reason);
+            }
+        }
+        throw SimulatedThread.current().blockUntilKilled();
+    }
+
+    @Override
+    public void onUncaught(Thread thread, Throwable thrown) {
+        if (thrown instanceof OutOfMemoryError) {
+            scheduler.fail("Process " + this + " has run out of memory in " + Frames.caller(thrown.getStackTrace()) + ".");
+        }
+        uncaught = thrown + ", at " + Frames.caller(thrown.getStackTrace());
+        observer.onUncaught(thrown);
+        if (!(thread.getUncaughtExceptionHandler() instanceof ThreadGroup)) {
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
+        }
+    }
+
+    // ---- misuse ----
+
+    @Override
+    public void onSuspicious(Throwable created) {
+        if (created instanceof AssertionError error) {
+            observer.onAssertion(error);
+        } else if (created.getClass() == ConcurrentModificationException.class
+                && String.valueOf(created.getMessage()).startsWith("KafkaConsumer is not safe")) {
+            throw scheduler.failHere("uses a KafkaConsumer while another thread does; only wakeup() is thread-safe");
+        }
+    }
+
+    @Override
+    public Error reject(String action, String remedy) {
+        return scheduler.failHere(action + ", which is not simulated; " + remedy);
+    }
+
+    @Override
+    public void onPoolCreated(Object pool) {
+        pools.add(pool);
+    }
+
+    @Override
+    public void onPoolUsed(Object pool) {
+        if (pools.lastIndexOf(pool) < 0) {
+            throw reject("uses a static thread pool, or that of another process",
+                    "create the pool in the process, so that a crash ends it");
+        }
+    }
+
+    /** Rejects the use of a client that has outlived its process or its run. */
+    void checkClientUse() {
+        if (Baton.current() instanceof SimulatedThread user && (hasEnded() || user.process().world != world)) {
+            throw user.process().reject("uses a network client of a process that has ended",
+                    "create the client in the process, and keep it in no static field");
+        }
+    }
+
+    // ---- the environment ----
+
+    @Override
+    public <T> T singleton(Class<T> type, Supplier<T> factory) {
+        Object instance = singletons.get(type.getName());
+        if (instance == null) {
+            instance = factory.get();
+            singletons.put(type.getName(), instance);
+        }
+        return type.cast(instance);
+    }
+
+    @Override
+    public SelectorProvider selectorProvider() {
+        return singleton(SelectorProvider.class, () -> new SimulatedSelectorProvider(this));
+    }
+
+    /** Every name has an address, so that a connection to a wrong host can be rejected with a reason. */
+    @Override
+    public InetAddress resolve(@Nullable String host) {
+        String name = Objects.requireNonNullElse(host, machine.host());
+        int number = machineOf(name).map(found -> found.index() + 1).orElse(0);
+        try {
+            return InetAddress.getByAddress(name, new byte[] {10, 0, (byte) (number >> Byte.SIZE), (byte) number});
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("an address of four bytes is valid", e);
+        }
+    }
+
+    Optional<SimNode> machineOf(String host) {
+        return world.nodes().stream().filter(node -> node.host().equals(host)).findFirst();
+    }
+
+    @Override
+    public void onPoll(Object records) {
+        observer.onPoll(records);
+    }
+
+    @Override
+    public boolean isLogged(Level level, String className) {
+        return observer.isLogged(level, className);
+    }
+
+    @Override
+    public void log(Level level, String className, String message, Object[] arguments) {
+        FormattingTuple formatted = MessageFormatter.arrayFormat(message, arguments);
+        Throwable thrown = formatted.getThrowable();
+        observer.onLog(level, className, formatted.getMessage()
+                + (thrown == null ? "" : ": " + thrown + (thrown.getCause() == null ? "" : ": " + thrown.getCause())));
+    }
+
+    @Override
+    public PrintStream output() {
+        return singleton(PrintStream.class, () -> new PrintStream(new ProcessOutput(), false, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public String toString() {
+        return machine.name();
+    }
+}

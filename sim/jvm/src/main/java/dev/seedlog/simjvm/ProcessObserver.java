@@ -1,0 +1,37 @@
+package dev.seedlog.simjvm;
+
+import java.lang.System.Logger.Level;
+
+/** Observes a Java process. It is called in the middle of a turn, so it must schedule any fault as an event. */
+public interface ProcessObserver {
+
+    /** Whether {@link #onLog} wants the lines of a class. */
+    default boolean isLogged(Level level, String className) {
+        return false;
+    }
+
+    /** The process logs a line. That of standard output has the level INFO and an empty class name. */
+    default void onLog(Level level, String className, String line) {
+    }
+
+    /** A thread has ended with an exception. */
+    default void onUncaught(Throwable thrown) {
+    }
+
+    /** The process creates an AssertionError, which it may catch. The constructor of a subclass has not run yet. */
+    default void onAssertion(AssertionError created) {
+    }
+
+    /** A KafkaConsumer returns these ConsumerRecords. */
+    default void onPoll(Object records) {
+    }
+
+    /** The process writes bytes, which leave at the end of the turn. */
+    default void onWrite(long connection, byte[] bytes) {
+    }
+
+    /** Bytes arrive. Returns false to lose them and reset their connection. */
+    default boolean onReceive(long connection, byte[] bytes) {
+        return true;
+    }
+}

@@ -1,0 +1,172 @@
+package dev.seedlog.simjvm;
+
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.simjvm.agent.Agent;
+import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.HookedThread;
+import dev.seedlog.simjvm.hook.StaticFields;
+import dev.seedlog.simworld.IoObserver;
+import dev.seedlog.simworld.SimWorld;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * The Java processes of one run. The thread that opens it, the driver, must run the world and close it. A JVM has one
+ * run at a time, because all of them share static fields.
+ */
+public final class SimulatedJvm implements AutoCloseable {
+
+    /** Spring Boot's threads and hooks for the whole JVM would belong to the first process, and its logs are captured. */
+    private static final Map<String, String> PROPERTIES = Map.of(
+            "spring.backgroundpreinitializer.ignore", "true",
+            "spring.main.register-shutdown-hook", "false",
+            "spring.main.banner-mode", "off",
+            "org.springframework.boot.logging.LoggingSystem", "none");
+    private static final Semaphore ONE_RUN = new Semaphore(1, true);
+
+    private final SimWorld world;
+    private final Scheduler scheduler = new Scheduler();
+    private final List<JavaProcess> processes = new ArrayList<>();
+    private final Deque<Runnable> calls = new ArrayDeque<>();
+    private final List<String> addedProperties = new ArrayList<>();
+
+    /** The main method of a process. */
+    @FunctionalInterface
+    public interface Main {
+        void run() throws Throwable;
+    }
+
+    private SimulatedJvm(SimWorld world) {
+        this.world = world;
+    }
+
+    /**
+     * Begins a run, after that of any other thread has ended.
+     *
+     * @throws IllegalStateException if the agent does not work, or if the caller is part of another run
+     */
+    public static SimulatedJvm open(SimWorld world) {
+        if (!Agent.hasOptions() || Agent.problem().isPresent()) {
+            throw new IllegalStateException(Agent.problem().orElse("The JVM lacks the agent or -XX:hashCode=2."));
+        }
+        if (Baton.isHeld() || Baton.isDriver()) {
+            throw new IllegalStateException("A simulation cannot start inside of another one.");
+        }
+        SimulatedJvm jvm = new SimulatedJvm(world);
+        ONE_RUN.acquireUninterruptibly();
+        jvm.begin();
+        return jvm;
+    }
+
+    private void begin() {
+        Baton.setDriver(Thread.currentThread());
+        scheduler.begin();
+        StaticFields.reset(world.random("static fields").nextLong());
+        PROPERTIES.forEach((name, value) -> {
+            if (System.getProperties().putIfAbsent(name, value) == null) {
+                addedProperties.add(name);
+            }
+        });
+        world.observeIo(new IoObserver() {
+            @Override
+            public void afterEvent() {
+                unwindEnded();
+            }
+        });
+    }
+
+    /**
+     * A program for one shard. Its process ends with its last thread that is no daemon, with status 1 if a thread has
+     * thrown an exception. A {@link #failure} ends the run of the world.
+     */
+    public NodeProgram program(Main main, ProcessObserver observer) {
+        return (env, control) -> {
+            JavaProcess process = new JavaProcess(world, scheduler, env, control, main, observer);
+            processes.add(process);
+            return process;
+        };
+    }
+
+    private void unwindEnded() {
+        for (int i = processes.size() - 1; i >= 0; i--) {
+            if (processes.get(i).hasEnded()) {
+                scheduler.kill(processes.remove(i).threads());
+            }
+        }
+    }
+
+    /** Whether the calling thread belongs to a process of this run. */
+    public boolean isInside() {
+        return scheduler.isInside();
+    }
+
+    /**
+     * Blocks the calling simulated thread until the driver has {@linkplain #runCall run} an action. The action runs
+     * between two events, so it may change and run the world. Its exceptions are thrown to the caller.
+     */
+    public <T> T callOnDriver(Supplier<T> action) {
+        SimulatedThread caller = SimulatedThread.current();
+        FutureTask<T> call = new FutureTask<>(action::get);
+        calls.add(() -> {
+            call.run();
+            caller.wake(SimulatedThread.Wait.DRIVER);
+        });
+        caller.block(SimulatedThread.Wait.DRIVER, HookedThread.FOREVER);
+        try {
+            return call.get();
+        } catch (ExecutionException | InterruptedException e) {
+            // The caller's stack says more than the driver's.
+            throw Exceptions.rethrow(Objects.requireNonNullElse(e.getCause(), e).fillInStackTrace());
+        }
+    }
+
+    public boolean hasCall() {
+        return !calls.isEmpty();
+    }
+
+    /** Runs the oldest action that waits for the driver. */
+    public void runCall() {
+        calls.remove().run();
+    }
+
+    /** Lets the calling simulated thread sleep. An interrupt stays pending. */
+    public void sleep(long nanos) {
+        SimulatedThread.current().block(SimulatedThread.Wait.DRIVER, nanos);
+    }
+
+    /** The first escape, deadlock or exceeded limit. */
+    public Optional<ProcessFailure> failure() {
+        return Optional.ofNullable(scheduler.failure());
+    }
+
+    /** The stacks of the threads that run application code, as indented lines. */
+    public String stacks() {
+        return scheduler.stacks();
+    }
+
+    /** Whether a debugger may be attached, so that real time has no limits. */
+    public static boolean isDebugged() {
+        return Watchdog.IS_DEBUGGED;
+    }
+
+    /** Ends all threads, without their finally blocks. */
+    @Override
+    public void close() {
+        try {
+            scheduler.killAll();
+        } finally {
+            addedProperties.forEach(System::clearProperty);
+            Baton.setDriver(null);
+            ONE_RUN.release();
+        }
+    }
+}

@@ -1,0 +1,407 @@
+package dev.seedlog.simjvm;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.Timer;
+import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.HookedThread;
+import dev.seedlog.simjvm.hook.NativeThreads;
+import dev.seedlog.simjvm.hook.ProcessKilled;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A thread of a process: a platform thread that runs only while it holds the baton. */
+final class SimulatedThread implements HookedThread {
+
+    /** The things that a thread waits for. An interrupt ends each wait except that for the driver. */
+    enum Wait { NOTHING, UNPARK, TIME, SIGNAL, SOCKETS, DRIVER }
+
+    /** A thread that reads the clock this often without blocking is taken to wait for it, as Kafka Streams does. */
+    private static final int MAX_CLOCK_READS = 2_000;
+    private static final int MAX_ENTERED = 16;
+    private static final long MIN_IDLE_NANOS = 50_000;
+    private static final long MAX_IDLE_NANOS = Nanos.ofMillis(10);
+    /** Longer timeouts would overflow a deadline. */
+    private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
+    private static final long INITIALIZER_EPOCH_MS = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+
+    private final Thread thread;
+    private final JavaProcess process;
+    private final Scheduler scheduler;
+    private final Timer timeout;
+    /** The monitors that it may hold. Leaving one has no hook, so {@link Thread#holdsLock} prunes the list. */
+    private final List<Object> entered = new ArrayList<>();
+    /** The random numbers of the static initializers in progress. */
+    private final Deque<SplittableRandom> initializers = new ArrayDeque<>();
+    /** Set while it runs application code. The thread clears it to pass on the baton, the driver to abandon it. */
+    private final AtomicBoolean isRunning = new AtomicBoolean();
+    private Wait wait = Wait.NOTHING;
+    private @Nullable Object wantedMonitor;
+    private boolean isInObjectWait;
+    private boolean isStarted;
+    private boolean hasEnded;
+    private boolean hasPermit;
+    /** The interrupt status while it is blocked. The real one would end the wait for the baton. */
+    private boolean isInterrupted;
+    private volatile boolean isKilled;
+    private int clockReads;
+    private long idleNanos = MIN_IDLE_NANOS;
+
+    SimulatedThread(Thread thread, JavaProcess process, Scheduler scheduler) {
+        this.thread = thread;
+        this.process = process;
+        this.scheduler = scheduler;
+        this.timeout = process.env().timers().create("thread", () -> wait = Wait.NOTHING);
+    }
+
+    /** @throws IllegalStateException if the calling thread is not simulated */
+    static SimulatedThread current() {
+        if (Baton.current() instanceof SimulatedThread current) {
+            return current;
+        }
+        throw new IllegalStateException("The thread " + Thread.currentThread().getName() + " is not part of a simulation.");
+    }
+
+    @Override
+    public Thread thread() {
+        return thread;
+    }
+
+    @Override
+    public JavaProcess process() {
+        return process;
+    }
+
+    /** An abandoned thread runs beside the others, so it must not reach them. */
+    @Override
+    public @Nullable HookedThread find(Thread other) {
+        return Baton.holder() == this ? scheduler.find(other) : null;
+    }
+
+    @Override
+    public Thread.State state() {
+        if (hasEnded) {
+            return Thread.State.TERMINATED;
+        }
+        if (wait == Wait.NOTHING || wait == Wait.SOCKETS) {
+            return wantedMonitor == null ? Thread.State.RUNNABLE : Thread.State.BLOCKED;
+        }
+        return timeout.armed() ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
+    }
+
+    // ---- the baton ----
+
+    boolean canRun() {
+        return wait == Wait.NOTHING && (wantedMonitor == null || scheduler.monitors().owner(wantedMonitor) == null);
+    }
+
+    @Nullable Object wantedMonitor() {
+        return wantedMonitor;
+    }
+
+    /** The owner of the lock that it waits for without a timeout. */
+    @Nullable SimulatedThread awaitedThread() {
+        if (wait == Wait.UNPARK && !timeout.armed()) {
+            return scheduler.find(Synchronizers.owner(LockSupport.getBlocker(thread)));
+        }
+        return wait == Wait.NOTHING && wantedMonitor != null ? scheduler.monitors().owner(wantedMonitor) : null;
+    }
+
+    /** Ends its wait, if that is of this kind. */
+    void wake(Wait kind) {
+        if (wait == kind) {
+            wait = Wait.NOTHING;
+            process.requestTurn();
+        }
+    }
+
+    /** Gives it the baton. The native thread starts only now, so {@code run()} needs no hook. */
+    void resume() {
+        if (!isStarted) {
+            isStarted = true;
+            isRunning.set(true);
+            if (isInterrupted) {
+                NativeThreads.setInterrupted(thread);
+            }
+            Baton.passTo(this);
+            NativeThreads.start(thread);
+        } else if (isInObjectWait) {
+            Object monitor = Objects.requireNonNull(wantedMonitor);
+            synchronized (monitor) {
+                Baton.passTo(this);
+                monitor.notifyAll();
+            }
+        } else {
+            Baton.passTo(this);
+            NativeThreads.unpark(thread);
+        }
+    }
+
+    /**
+     * Passes on the baton until the thread is woken or its timeout expires.
+     *
+     * @throws ProcessKilled if its process has ended
+     */
+    void block(Wait kind, long timeoutNanos) {
+        if (isKilled || !isRunning.compareAndSet(true, false)) {
+            throw new ProcessKilled();
+        }
+        wait = kind;
+        clockReads = 0;
+        if (timeoutNanos < MAX_TIMEOUT_NANOS) {
+            timeout.startIn(timeoutNanos);
+        }
+        isInObjectWait = kind == Wait.SIGNAL;
+        Object released = isInObjectWait ? wantedMonitor : null;
+        entered.removeIf(monitor -> monitor == released || !Thread.holdsLock(monitor));
+        scheduler.monitors().onBlocked(this, entered);
+        scheduler.checkDeadlock(this);
+        isInterrupted = Thread.interrupted();
+        scheduler.passOn(this);
+
+        awaitBaton(released);
+
+        scheduler.monitors().onResumed(this);
+        wantedMonitor = null;
+        timeout.stop();
+        isRunning.set(true);
+        if (isKilled) {
+            Synchronizers.leaveQueue(LockSupport.getBlocker(thread));
+            throw new ProcessKilled();
+        }
+        if (isInterrupted) {
+            NativeThreads.setInterrupted(thread);
+        }
+    }
+
+    /** Only {@link Object#wait} can release a monitor. Interrupts from outside of the run are dropped. */
+    private void awaitBaton(@Nullable Object released) {
+        while (Baton.holder() != this) {
+            try {
+                if (released == null) {
+                    NativeThreads.park(false, 0);
+                    Thread.interrupted();
+                } else {
+                    released.wait();
+                }
+            } catch (InterruptedException fromOutside) {
+                // The loop waits again.
+            }
+        }
+    }
+
+    Error blockUntilKilled() {
+        while (true) {
+            block(Wait.DRIVER, FOREVER);
+        }
+    }
+
+    /** Blocks a thread that polls. Each further round takes longer, so that a polling loop lets time pass. */
+    void idle(Wait kind) {
+        block(kind, idleNanos);
+        idleNanos = Math.min(2 * idleNanos, MAX_IDLE_NANOS);
+    }
+
+    void resetIdleTime() {
+        idleNanos = MIN_IDLE_NANOS;
+    }
+
+    // ---- the end ----
+
+    @Override
+    public boolean isKilled() {
+        return isKilled;
+    }
+
+    /** Makes it unwind when it next gets the baton. */
+    void kill() {
+        isKilled = true;
+        wait = Wait.NOTHING;
+        if (!isInObjectWait) {
+            wantedMonitor = null;
+        }
+        if (!isStarted) {
+            end();
+        }
+    }
+
+    /** Keeps the thread from passing on the baton. Returns false if it has just begun to. */
+    boolean abandon() {
+        return isRunning.compareAndSet(true, false);
+    }
+
+    /** Takes the baton from an abandoned thread, which then unwinds on its own. */
+    void unwindAbandoned() {
+        isKilled = true;
+        Baton.abandon(this);
+        thread.interrupt();
+    }
+
+    @Override
+    public void onExit() {
+        if (isRunning.compareAndSet(true, false)) {
+            end();
+            scheduler.passOn(this);
+        } else {
+            Baton.forget(this);
+        }
+    }
+
+    private void end() {
+        hasEnded = true;
+        entered.clear();
+        scheduler.remove(this);
+        wakeWaiters(thread, Integer.MAX_VALUE);
+    }
+
+    // ---- clocks and random numbers ----
+
+    @Override
+    public boolean isInitializing() {
+        return !initializers.isEmpty();
+    }
+
+    @Override
+    public void beginInitializer(String className) {
+        initializers.push(new SplittableRandom(className.hashCode()));
+    }
+
+    @Override
+    public void endInitializer() {
+        initializers.pop();
+    }
+
+    @Override
+    public long nanoTime() {
+        return isInitializing() ? 0 : readClock().nanoTime();
+    }
+
+    @Override
+    public long epochMs() {
+        return isInitializing() ? INITIALIZER_EPOCH_MS : readClock().epochMillis();
+    }
+
+    private Clock readClock() {
+        if (++clockReads > MAX_CLOCK_READS) {
+            block(Wait.TIME, Nanos.ofMillis(1));
+        }
+        return process.env().clock();
+    }
+
+    @Override
+    public long random(String stream) {
+        return (isInitializing() ? initializers.element() : process.random(stream)).nextLong();
+    }
+
+    // ---- waits ----
+
+    @Override
+    public void sleep(long nanos) throws InterruptedException {
+        throwIfInterrupted();
+        if (nanos > 0) {
+            block(Wait.TIME, nanos);
+        } else {
+            yieldTurn();
+        }
+        throwIfInterrupted();
+    }
+
+    @Override
+    public void yieldTurn() {
+        idle(Wait.TIME);
+    }
+
+    @Override
+    public void park(long nanos) {
+        Thread ahead = Synchronizers.ownerOrNext(LockSupport.getBlocker(thread));
+        if (!isKilled && ahead != null && (ahead == thread || scheduler.find(ahead) == null)) {
+            // A thread outside of the run has or had the lock, as that of standard output. The run must not notice.
+            NativeThreads.park(false, MIN_IDLE_NANOS);
+            return;
+        }
+        if (!hasPermit && nanos > 0 && !thread.isInterrupted()) {
+            block(Wait.UNPARK, nanos);
+        }
+        hasPermit = false;
+    }
+
+    @Override
+    public void unpark() {
+        hasPermit = true;
+        wake(Wait.UNPARK);
+    }
+
+    @Override
+    public void interrupt() {
+        isInterrupted = true;
+        if (wait != Wait.DRIVER) {
+            wake(wait);
+        }
+    }
+
+    @Override
+    public boolean isInterrupted() {
+        return isInterrupted;
+    }
+
+    private static void throwIfInterrupted() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    @Override
+    public void beforeMonitorEnter(Object monitor) {
+        for (int i = entered.size() - 1; i >= 0; i--) {
+            if (entered.get(i) == monitor) {
+                return;
+            }
+        }
+        if (isKilled || scheduler.monitors().owner(monitor) != null) {
+            wantedMonitor = monitor;
+            block(Wait.NOTHING, FOREVER);
+        }
+        if (entered.size() >= MAX_ENTERED) {
+            entered.removeIf(each -> !Thread.holdsLock(each));
+        }
+        entered.add(monitor);
+    }
+
+    @Override
+    public void await(Object monitor, long nanos) throws InterruptedException {
+        throwIfInterrupted();
+        wantedMonitor = monitor;
+        block(Wait.SIGNAL, nanos);
+        entered.add(monitor);
+        throwIfInterrupted();
+    }
+
+    @Override
+    public void signal(Object monitor, int maxThreads) {
+        if (!isKilled) {
+            wakeWaiters(monitor, maxThreads);
+        }
+    }
+
+    private void wakeWaiters(Object monitor, int maxThreads) {
+        int woken = 0;
+        for (SimulatedThread other : scheduler.threads()) {
+            if (other.wait == Wait.SIGNAL && other.wantedMonitor == monitor && woken++ < maxThreads) {
+                other.wake(Wait.SIGNAL);
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "thread '" + thread.getName() + "' of process " + process;
+    }
+}

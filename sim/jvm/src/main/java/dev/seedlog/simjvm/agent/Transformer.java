@@ -1,0 +1,69 @@
+package dev.seedlog.simjvm.agent;
+
+import dev.seedlog.simjvm.hook.LogHooks;
+import dev.seedlog.simjvm.hook.NativeThreads;
+import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.security.ProtectionDomain;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+
+/** Rewrites some classes of the JDK in place, and those of the application and its libraries when they are loaded. */
+final class Transformer implements ClassFileTransformer {
+
+    /** The static fields of these would otherwise keep the pool of the first process that uses them. */
+    private static final List<String> INITIALIZED_EARLY = List.of("java.util.concurrent.CompletableFuture",
+            "java.util.concurrent.ForkJoinPool", "java.util.concurrent.SubmissionPublisher",
+            "java.util.stream.AbstractTask");
+
+    private final HookTable hooks = new HookTable();
+
+    private Transformer() {
+    }
+
+    /** @throws NoSuchMethodException if the JDK lacks a method that must be hooked */
+    static void install(Instrumentation jvm)
+            throws IOException, ReflectiveOperationException, UnmodifiableClassException {
+        Transformer transformer = new Transformer();
+        for (String name : INITIALIZED_EARLY) {
+            Class.forName(name);
+        }
+        for (String name : transformer.hooks.jdkClasses()) {
+            Class.forName(name.replace('/', '.'), false, null);
+        }
+        // The hooks and the rewriters load their own classes now, because a class cannot load while it is rewritten.
+        NativeThreads.unpark(Thread.currentThread());
+        NativeThreads.park(false, 1);
+        ClassRewriter.rewrite(Agent.classFile("java/lang/Thread"), Treatment.APPLICATION, transformer.hooks);
+        LogHooks.filterLoggers(logger -> NodeLogger.wrap(logger));
+
+        jvm.addTransformer(transformer, true);
+        jvm.retransformClasses(Stream.of(jvm.getAllLoadedClasses())
+                .filter(type -> type.getClassLoader() == null && jvm.isModifiableClass(type))
+                .filter(type -> transformer.isRewritten(Type.getInternalName(type), null)).toArray(Class<?>[]::new));
+        transformer.hooks.requireApplied();
+    }
+
+    private boolean isRewritten(String name, @Nullable ClassLoader loader) {
+        return Treatment.of(name, loader) != Treatment.NAMED_METHODS || hooks.hasMethodsOf(name);
+    }
+
+    @Override
+    public byte @Nullable [] transform(@Nullable ClassLoader loader, @Nullable String name, @Nullable Class<?> redefined,
+            ProtectionDomain domain, byte[] bytes) {
+        if (name == null || !isRewritten(name, loader)) {
+            return null;
+        }
+        try {
+            return ClassRewriter.rewrite(bytes, Treatment.of(name, loader), hooks);
+        } catch (RuntimeException | LinkageError e) {
+            // The JVM would drop the exception silently.
+            System.err.println("Seedlog cannot rewrite " + name + ", so its clocks and locks are not simulated: " + e);
+            return null;
+        }
+    }
+}

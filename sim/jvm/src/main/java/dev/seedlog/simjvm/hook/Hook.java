@@ -1,0 +1,39 @@
+package dev.seedlog.simjvm.hook;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Names the methods that the agent connects to a hook. A hook's parameters are the receiver, then the arguments. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface Hook {
+
+    /** The places of hooks. */
+    enum At {
+        /** The hook replaces calls of the method, which may be native. */
+        CALL,
+        /** The hook replaces the body if its {@linkplain Hook#when guard} holds. It may omit the last parameters. */
+        BODY,
+        /** The hook runs before the body. It may omit the last parameters. */
+        ENTRY,
+        /** The hook runs before the method returns. It may have the receiver as its parameter. */
+        EXIT,
+        /** The hook gets the result of the method, and returns it or another one. */
+        RESULT,
+        /** The hook gets the value that is read from a static field, and returns it or another one. */
+        READ
+    }
+
+    At at();
+
+    /** The members, such as {@code java/lang/Thread.exit()V}. A name without a descriptor means all overloads. */
+    String[] of();
+
+    /** The guard of a replaced body: a method of {@link Baton}. */
+    String when() default "isHeld";
+
+    /** The first Java release that has the members. */
+    int since() default 17;
+}

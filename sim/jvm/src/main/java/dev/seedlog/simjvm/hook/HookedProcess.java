@@ -1,0 +1,51 @@
+package dev.seedlog.simjvm.hook;
+
+import java.io.PrintStream;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A simulated process, as the hooks see it. Only the holder of the {@link Baton} calls these methods. */
+public interface HookedProcess {
+
+    void start(Thread thread);
+
+    void onUncaught(Thread thread, Throwable thrown);
+
+    /** The process has created an exception that may be a bug, even if it is caught. */
+    void onSuspicious(Throwable created);
+
+    List<Thread> shutdownHooks();
+
+    /** Runs the shutdown hooks and ends the process. It does not return. */
+    void exit(int status);
+
+    /** Fails the run, because the caller does something that is not simulated. It does not return. */
+    Error reject(String action, String remedy);
+
+    SelectorProvider selectorProvider();
+
+    /** The address of a host, or for null that of the process. */
+    InetAddress resolve(@Nullable String host);
+
+    /** The process's own instance of something that a JVM has once. */
+    <T> T singleton(Class<T> type, Supplier<T> factory);
+
+    void onPoolCreated(Object pool);
+
+    void onPoolUsed(Object pool);
+
+    /** A KafkaConsumer returns these ConsumerRecords. */
+    void onPoll(Object records);
+
+    boolean isLogged(Level level, String className);
+
+    /** Logs a message with placeholders as in SLF4J. The last argument may be an exception. */
+    void log(Level level, String className, String message, Object[] arguments);
+
+    /** The replacement of standard output and standard error. */
+    PrintStream output();
+}

@@ -1,0 +1,59 @@
+package dev.seedlog.simjvm.hook;
+
+import org.jspecify.annotations.Nullable;
+
+/** A simulated thread, as the hooks see it. Only the holder of the {@link Baton} calls these methods. */
+public interface HookedThread {
+
+    /** The timeout of a wait without one. */
+    long FOREVER = Long.MAX_VALUE;
+
+    Thread thread();
+
+    HookedProcess process();
+
+    /** Another thread of the same run, or null. */
+    @Nullable HookedThread find(Thread other);
+
+    Thread.State state();
+
+    /** Whether its process has ended, so that it must unwind. */
+    boolean isKilled();
+
+    /** Whether it runs a static initializer. That happens once in a JVM, so it must leave no trace in a run. */
+    boolean isInitializing();
+
+    void beginInitializer(String className);
+
+    void endInitializer();
+
+    long nanoTime();
+
+    long epochMs();
+
+    /** The next random number of a stream. Additional draws from one stream leave the others as they are. */
+    long random(String stream);
+
+    void sleep(long nanos) throws InterruptedException;
+
+    /** Lets other threads run, and some time pass. */
+    void yieldTurn();
+
+    void park(long nanos);
+
+    void unpark();
+
+    void interrupt();
+
+    boolean isInterrupted();
+
+    /** Returns when no other simulated thread holds a monitor. */
+    void beforeMonitorEnter(Object monitor);
+
+    void await(Object monitor, long nanos) throws InterruptedException;
+
+    void signal(Object monitor, int maxThreads);
+
+    /** Passes on the baton for the last time. */
+    void onExit();
+}

@@ -1,0 +1,67 @@
+package dev.seedlog.simjvm.hook;
+
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
+
+import dev.seedlog.simjvm.hook.Hook.At;
+import java.io.PrintStream;
+import java.lang.System.Logger.Level;
+import java.lang.invoke.CallSite;
+import java.lang.invoke.ConstantCallSite;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+
+/**
+ * Passes the log lines of a simulated thread to its process. The logging provider does not see them, so a run does not
+ * depend on its configuration.
+ */
+public final class LogHooks {
+
+    private static volatile UnaryOperator<Object> loggerFilter = UnaryOperator.identity();
+
+    private LogHooks() {
+    }
+
+    /** Sets a function that may replace each new logger of SLF4J. */
+    public static void filterLoggers(UnaryOperator<Object> filter) {
+        loggerFilter = filter;
+    }
+
+    @Hook(at = At.RESULT, of = "org/slf4j/LoggerFactory.getLogger(Ljava/lang/String;)Lorg/slf4j/Logger;")
+    public static Object onLogger(Object logger) {
+        return loggerFilter.apply(logger);
+    }
+
+    @Hook(at = At.READ, of = {"java/lang/System.out", "java/lang/System.err"})
+    public static PrintStream output(PrintStream shared) {
+        return Baton.isScheduled() ? Baton.require().process().output() : shared;
+    }
+
+    /** Links the call of a logger's method such as {@code info} or {@code isInfoEnabled}. */
+    public static CallSite linkLog(MethodHandles.Lookup caller, String level, MethodType type, MethodHandle original)
+            throws ReflectiveOperationException {
+        MethodHandles.Lookup lookup = MethodHandles.lookup();
+        MethodHandle hook = lookup.findStatic(LogHooks.class, type.returnType() == void.class ? "log" : "isLogged",
+                MethodType.methodType(type.returnType(), Level.class, String.class, int.class, Object[].class));
+        int messageIndex = type.parameterCount() > 1 && type.parameterType(1).getName().endsWith(".Marker") ? 2 : 1;
+        MethodHandle simulated = MethodHandles
+                .insertArguments(hook, 0, Level.valueOf(level), caller.lookupClass().getName(), messageIndex)
+                .asCollector(Object[].class, type.parameterCount()).asType(type);
+        MethodHandle isHeld = lookup.findStatic(Baton.class, "isHeld", MethodType.methodType(boolean.class));
+        return new ConstantCallSite(MethodHandles.guardWithTest(isHeld, simulated, original.asFixedArity().asType(type)));
+    }
+
+    private static boolean isLogged(Level level, String className, int messageIndex, Object[] call) {
+        return Baton.isScheduled() && Baton.require().process().isLogged(level, className);
+    }
+
+    private static void log(Level level, String className, int messageIndex, Object[] call) {
+        if (isLogged(level, className, messageIndex, call)) {
+            Object[] rest = Arrays.copyOfRange(call, messageIndex + 1, call.length);
+            Baton.require().process().log(level, className, String.valueOf(call[messageIndex]),
+                    rest.length == 1 && rest[0] instanceof Object[] varargs ? varargs : rest);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.seedlog.simjvm.hook;
+
+import dev.seedlog.simjvm.hook.Hook.At;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** The things that a JVM has once, and each simulated process for itself: its end, its network, its pools. */
+public final class ProcessHooks {
+
+    private static final String CONCURRENT = "java/util/concurrent/";
+
+    private ProcessHooks() {
+    }
+
+    private static HookedProcess process() {
+        return Baton.require().process();
+    }
+
+    @Hook(at = At.BODY, of = "java/lang/Runtime.exit")
+    public static void exit(Runtime runtime, int status) {
+        process().exit(status);
+    }
+
+    @Hook(at = At.BODY, of = "java/lang/Runtime.halt")
+    public static void halt(Runtime runtime, int status) {
+        process().shutdownHooks().clear();
+        process().exit(status);
+    }
+
+    @Hook(at = At.BODY, of = "java/lang/Runtime.addShutdownHook", when = "isScheduled")
+    public static void addShutdownHook(Runtime runtime, Thread hook) {
+        process().shutdownHooks().add(hook);
+    }
+
+    @Hook(at = At.BODY, of = "java/lang/Runtime.removeShutdownHook", when = "isScheduled")
+    public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
+        return process().shutdownHooks().remove(hook);
+    }
+
+    @Hook(at = At.BODY, of = "java/nio/channels/spi/SelectorProvider.provider")
+    public static SelectorProvider selectorProvider() {
+        if (Baton.require().isInitializing()) {
+            throw process().reject("creates a network client in a static initializer",
+                    "create it when the process starts, because static fields outlive a crash");
+        }
+        return process().selectorProvider();
+    }
+
+    @Hook(at = At.BODY, of = "java/net/InetAddress.getAllByName(Ljava/lang/String;)[Ljava/net/InetAddress;",
+            when = "isScheduled")
+    public static InetAddress[] resolve(@Nullable String host) {
+        return new InetAddress[] {process().resolve(host)};
+    }
+
+    @Hook(at = At.BODY, of = "java/net/InetAddress.getLocalHost", when = "isScheduled")
+    public static InetAddress localHost() {
+        return process().resolve(null);
+    }
+
+    @Hook(at = At.CALL,
+            of = "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;")
+    public static MBeanServer beanServer() {
+        return Baton.isScheduled() ? process().singleton(MBeanServer.class, MBeanServerFactory::newMBeanServer)
+                : ManagementFactory.getPlatformMBeanServer();
+    }
+
+    @Hook(at = At.READ, of = {CONCURRENT + "ForkJoinPool.common", CONCURRENT + "CompletableFuture.ASYNC_POOL"})
+    public static Executor commonPool(Executor shared) {
+        return Baton.isScheduled()
+                ? process().singleton(ForkJoinPool.class, () -> new ForkJoinPool(ValueHooks.PROCESSORS)) : shared;
+    }
+
+    @Hook(at = At.READ, of = CONCURRENT + "CompletableFuture$Delayer.delayer")
+    public static ScheduledThreadPoolExecutor delayer(ScheduledThreadPoolExecutor shared) {
+        return Baton.isScheduled() ? process().singleton(ScheduledThreadPoolExecutor.class,
+                () -> new ScheduledThreadPoolExecutor(1, shared.getThreadFactory())) : shared;
+    }
+
+    @Hook(at = At.EXIT, of = {CONCURRENT + "ThreadPoolExecutor.<init>", CONCURRENT + "ForkJoinPool.<init>",
+        "java/util/Timer.<init>"})
+    public static void onPoolCreated(Object pool) {
+        if (Baton.isScheduled()) {
+            process().onPoolCreated(pool);
+        }
+    }
+
+    @Hook(at = At.ENTRY, of = {CONCURRENT + "ThreadPoolExecutor.execute", CONCURRENT + "ForkJoinPool.signalWork",
+        CONCURRENT + "ScheduledThreadPoolExecutor.delayedExecute", "java/util/Timer.sched"})
+    public static void onPoolUsed(Object pool) {
+        if (Baton.isScheduled()) {
+            process().onPoolUsed(pool);
+        }
+    }
+
+    /** Executors, callbacks and listener containers would swallow these. */
+    @Hook(at = At.EXIT, of = {"java/lang/AssertionError.<init>", "java/util/ConcurrentModificationException.<init>"})
+    public static void onSuspicious(Throwable created) {
+        if (Baton.isScheduled()) {
+            process().onSuspicious(created);
+        }
+    }
+
+    @Hook(at = At.RESULT, of = "org/apache/kafka/clients/consumer/KafkaConsumer.poll"
+            + "(Ljava/time/Duration;)Lorg/apache/kafka/clients/consumer/ConsumerRecords;")
+    public static Object onPoll(Object records) {
+        if (Baton.isScheduled()) {
+            process().onPoll(records);
+        }
+        return records;
+    }
+}

@@ -1,0 +1,207 @@
+package dev.seedlog.simjvm.hook;
+
+import dev.seedlog.simjvm.hook.Hook.At;
+import java.lang.invoke.CallSite;
+import java.lang.invoke.ConstantCallSite;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Threads, parking and monitors. All of {@code java.util.concurrent} is built on these, and runs as it is. */
+public final class ThreadHooks {
+
+    private static final String THREAD = "java/lang/Thread.";
+
+    private ThreadHooks() {
+    }
+
+    /** The JDK's own threads, such as those of a Cleaner, serve the whole JVM. */
+    @Hook(at = At.CALL, of = THREAD + "start0()V")
+    public static void start(Thread thread) {
+        HookedThread self = Baton.scheduled();
+        if (self == null || thread.getClass().getName().startsWith("jdk.internal.misc.")) {
+            NativeThreads.start(thread);
+        } else {
+            self.process().start(thread);
+        }
+    }
+
+    @Hook(at = At.EXIT, of = THREAD + "exit()V")
+    public static void onExit() {
+        HookedThread self = Baton.current();
+        if (self != null) {
+            self.onExit();
+        }
+    }
+
+    @Hook(at = At.BODY, of = THREAD + "dispatchUncaughtException")
+    public static void onUncaught(Thread thread, Throwable thrown) {
+        if (!Baton.require().isKilled()) {
+            try {
+                Baton.require().process().onUncaught(thread, thrown);
+            } catch (ProcessKilled killed) {
+                // The JVM would print it.
+            }
+        }
+    }
+
+    @Hook(at = At.BODY, of = THREAD + "interrupt()V", when = "isPeer")
+    public static void interrupt(Thread other) {
+        peer(other).interrupt();
+    }
+
+    @Hook(at = At.BODY, of = THREAD + "isInterrupted()Z", when = "isPeer")
+    public static boolean isInterrupted(Thread other) {
+        return peer(other).isInterrupted();
+    }
+
+    @Hook(at = At.BODY, of = THREAD + "isAlive()Z", when = "isPeer")
+    public static boolean isAlive(Thread other) {
+        return state(other) != Thread.State.TERMINATED;
+    }
+
+    @Hook(at = At.BODY, of = THREAD + "getState", when = "isPeer")
+    public static Thread.State state(Thread other) {
+        return peer(other).state();
+    }
+
+    @Hook(at = At.BODY, of = THREAD + "threadState", when = "isPeer", since = 19)
+    public static Thread.State internalState(Thread other) {
+        return state(other);
+    }
+
+    private static HookedThread peer(Thread other) {
+        return Objects.requireNonNull(Baton.require().find(other));
+    }
+
+    @Hook(at = At.CALL, of = THREAD + "sleep(J)V")
+    public static void sleep(long ms) throws InterruptedException {
+        sleep(ms, 0);
+    }
+
+    @Hook(at = At.CALL, of = THREAD + "sleep(JI)V")
+    public static void sleep(long ms, int nanos) throws InterruptedException {
+        HookedThread self = Baton.scheduled();
+        if (self == null || ms < 0) {
+            Thread.sleep(ms, nanos);
+        } else {
+            self.sleep(toNanos(ms, nanos));
+        }
+    }
+
+    @Hook(at = At.BODY, of = THREAD + "sleep(Ljava/time/Duration;)V", when = "isScheduled", since = 19)
+    public static void sleep(Duration duration) throws InterruptedException {
+        Baton.require().sleep(TimeUnit.NANOSECONDS.convert(duration));
+    }
+
+    /** Links a static call of {@code sleep} on another class, which may have inherited it from Thread. */
+    public static CallSite linkSleep(MethodHandles.Lookup caller, String name, MethodType type, MethodHandle original)
+            throws ReflectiveOperationException {
+        boolean isInherited = caller.revealDirect(original).getDeclaringClass() == Thread.class;
+        return new ConstantCallSite(isInherited ? caller.findStatic(ThreadHooks.class, name, type) : original);
+    }
+
+    @Hook(at = At.CALL, of = THREAD + "yield()V")
+    public static void yieldTurn() {
+        HookedThread self = Baton.scheduled();
+        if (self == null) {
+            Thread.yield();
+        } else {
+            self.yieldTurn();
+        }
+    }
+
+    @Hook(at = At.CALL, of = "jdk/internal/misc/Unsafe.park(ZJ)V")
+    public static void park(Object unsafe, boolean isAbsolute, long time) {
+        HookedThread self = Baton.scheduled();
+        if (self == null) {
+            NativeThreads.park(isAbsolute, time);
+        } else if (isAbsolute) {
+            self.park(toNanos(time - self.epochMs(), 0));
+        } else {
+            self.park(time == 0 ? HookedThread.FOREVER : time);
+        }
+    }
+
+    @Hook(at = At.CALL, of = "jdk/internal/misc/Unsafe.unpark(Ljava/lang/Object;)V")
+    public static void unpark(Object unsafe, Object thread) {
+        HookedThread self = Baton.current();
+        HookedThread target = self != null && thread instanceof Thread other ? self.find(other) : null;
+        if (target == null) {
+            NativeThreads.unpark(thread);
+        } else {
+            target.unpark();
+        }
+    }
+
+    /** Called before each {@code monitorenter}. */
+    public static void beforeMonitorEnter(@Nullable Object monitor) {
+        HookedThread self = Baton.scheduled();
+        if (self != null && monitor != null) {
+            self.beforeMonitorEnter(monitor);
+        }
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/Object.wait()V")
+    public static void await(Object monitor) throws InterruptedException {
+        await(monitor, 0, 0);
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/Object.wait(J)V")
+    public static void await(Object monitor, long ms) throws InterruptedException {
+        await(monitor, ms, 0);
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/Object.wait(JI)V")
+    public static void await(Object monitor, long ms, int nanos) throws InterruptedException {
+        HookedThread self = Baton.scheduled();
+        if (self == null || ms < 0 || !Thread.holdsLock(monitor)) {
+            monitor.wait(ms, nanos);
+        } else {
+            self.await(monitor, ms == 0 && nanos == 0 ? HookedThread.FOREVER : toNanos(ms, nanos));
+        }
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/Object.notify()V")
+    public static void signal(Object monitor) {
+        monitor.notify();
+        signal(monitor, 1);
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/Object.notifyAll()V")
+    public static void signalAll(Object monitor) {
+        monitor.notifyAll();
+        signal(monitor, Integer.MAX_VALUE);
+    }
+
+    private static void signal(Object monitor, int maxThreads) {
+        HookedThread self = Baton.current();
+        if (self != null) {
+            self.signal(monitor, maxThreads);
+        }
+    }
+
+    /** Called in each catch and finally block, after it has released its locks. */
+    public static void checkAlive() {
+        HookedThread self = Baton.current();
+        if (self != null && self.isKilled()) {
+            throw new ProcessKilled();
+        }
+    }
+
+    /** Called in each round of a loop, to end a thread that spins. */
+    public static void onLoop() {
+        if (Baton.hasAbandoned()) {
+            checkAlive();
+        }
+    }
+
+    private static long toNanos(long ms, int nanos) {
+        long whole = TimeUnit.MILLISECONDS.toNanos(ms);
+        return Math.max(whole, whole + nanos);
+    }
+}

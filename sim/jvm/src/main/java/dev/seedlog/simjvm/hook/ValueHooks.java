@@ -1,0 +1,93 @@
+package dev.seedlog.simjvm.hook;
+
+import dev.seedlog.simjvm.hook.Hook.At;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The values that differ from run to run or from machine to machine: clocks, random numbers, processors. */
+public final class ValueHooks {
+
+    /** The number of processors of every simulated machine. */
+    static final int PROCESSORS = 2;
+
+    private static final String LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom.";
+
+    private ValueHooks() {
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/System.nanoTime()J")
+    public static long nanoTime() {
+        HookedThread self = Baton.current();
+        return self == null ? System.nanoTime() : self.nanoTime();
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/System.currentTimeMillis()J")
+    public static long currentTimeMillis() {
+        HookedThread self = Baton.current();
+        return self == null ? System.currentTimeMillis() : self.epochMs();
+    }
+
+    @Hook(at = At.BODY, of = "java/time/Clock.currentInstant")
+    public static Instant currentInstant() {
+        return Instant.ofEpochMilli(Baton.require().epochMs());
+    }
+
+    @Hook(at = At.CALL, of = "java/lang/Runtime.availableProcessors()I")
+    public static int availableProcessors(Runtime runtime) {
+        return Baton.isHeld() ? PROCESSORS : runtime.availableProcessors();
+    }
+
+    @Hook(at = At.BODY, of = "java/util/Random.seedUniquifier")
+    public static long seed() {
+        return Baton.require().random("seed");
+    }
+
+    @Hook(at = At.READ, of = "java/util/SplittableRandom.defaultGen")
+    public static AtomicLong seeds(AtomicLong shared) {
+        return Baton.isHeld() ? new AtomicLong(seed()) : shared;
+    }
+
+    @Hook(at = At.BODY, of = LOCAL_RANDOM + "nextSeed")
+    public static long nextLocalSeed() {
+        return Baton.require().random("local");
+    }
+
+    /** These choose the queues of a ForkJoinPool, and must not be 0. */
+    @Hook(at = At.BODY, of = {LOCAL_RANDOM + "getProbe", LOCAL_RANDOM + "nextSecondarySeed"})
+    public static int probe() {
+        return 1;
+    }
+
+    @Hook(at = At.BODY, of = {"java/lang/Math.random", "java/lang/StrictMath.random"})
+    public static double fraction() {
+        return generator("fraction").nextDouble();
+    }
+
+    @Hook(at = At.BODY, of = "java/util/Collections.shuffle(Ljava/util/List;)V")
+    public static void shuffle(List<?> list) {
+        Collections.shuffle(list, generator("shuffle"));
+    }
+
+    @Hook(at = At.BODY, of = "java/security/SecureRandom.nextBytes([B)V")
+    public static void secureBytes(Object secureRandom, byte[] bytes) {
+        generator("secure").nextBytes(bytes);
+    }
+
+    private static Random generator(String stream) {
+        return new Random(Baton.require().random(stream));
+    }
+
+    /** Each JVM draws the iteration order of {@code Set.of}. It is fixed for all threads, because they copy sets. */
+    @Hook(at = At.READ, of = "java/util/ImmutableCollections.SALT32L")
+    public static long iterationSalt(long drawn) {
+        return 0;
+    }
+
+    @Hook(at = At.READ, of = "java/util/ImmutableCollections.REVERSE")
+    public static boolean isIterationReversed(boolean drawn) {
+        return true;
+    }
+}
