@@ -42,6 +42,14 @@ public final class Frames {
                 .map(Frames::text).orElse("the JDK");
     }
 
+    /** A stack without the simulator's frames, and without those that have called the application. */
+    public static StackTraceElement[] withoutSimulator(StackTraceElement[] stack) {
+        int outermost = IntStream.range(0, stack.length).filter(i -> isApplication(stack[i].getClassName())).max()
+                .orElse(-1);
+        return outermost < 0 ? stack : Stream.of(stack).limit(outermost + 1)
+                .filter(frame -> !isIn(SIMULATOR, frame.getClassName())).toArray(StackTraceElement[]::new);
+    }
+
     /** The application's frames, each with the method that it calls, as indented lines; empty without any. */
     static String lines(StackTraceElement[] stack) {
         return IntStream.range(0, stack.length)

@@ -84,7 +84,8 @@ public sealed interface Fault {
             return new Scheduled(kind, other, atMs, durationMs, timing, variant);
         }
 
-        Scheduled at(int otherMs) {
+        /** This fault at another time. */
+        public Scheduled at(int otherMs) {
             return new Scheduled(kind, target, otherMs, durationMs, timing, variant);
         }
 

@@ -9,6 +9,7 @@ import dev.seedlog.sim.cluster.ClientMachines;
 import dev.seedlog.sim.cluster.NodeFactory;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.fault.Nemesis;
@@ -94,6 +95,13 @@ final class ClusterRun {
     void beginFaults() {
         hasFaults = true;
         nemesis.begin();
+    }
+
+    void inject(Fault.Scheduled fault) {
+        if (!hasFaults) {
+            beginFaults();
+        }
+        nemesis.add(fault);
     }
 
     boolean hasFaults() {

@@ -191,6 +191,11 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         run.beginFaults();
     }
 
+    /** Schedules a fault that is not in the plan. The nemesis restarts the nodes from now on. */
+    public void inject(Fault.Scheduled fault) {
+        run.inject(fault);
+    }
+
     boolean hasNemesis() {
         return run.hasFaults();
     }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Injects the faults of a {@link Plan}, and ends them. All random details of a fault come from its own variant, so they
@@ -62,7 +63,7 @@ public final class Nemesis {
             SimWorld world, ServerCluster cluster, ClientMachines clients, Plan plan, FaultBudget budget,
             Recorder recorder,
             Totals totals) {
-        this.faults = plan.faults();
+        this.faults = new ArrayList<>(plan.faults());
         this.cluster = cluster;
         this.totals = totals;
         this.site = new FaultSite(world, cluster.machines(), clients.all(), new Episodes(world, totals));
@@ -93,12 +94,19 @@ public final class Nemesis {
     /** Schedules the faults. One whose time has passed is injected at once. */
     public void begin() {
         site.world().observeIo(detector);
-        for (int i = 0; i < faults.size(); i++) {
-            int index = i;
-            if (faults.get(i) instanceof Scheduled scheduled) {
-                events.in(Nanos.ofMillis(scheduled.atMs()) - site.world().nowNanos(),
-                        () -> outcomes.put(index, awaitTarget(scheduled)));
-            }
+        IntStream.range(0, faults.size()).forEach(this::schedule);
+    }
+
+    /** Schedules one more fault, after {@link #begin}. */
+    public void add(Scheduled fault) {
+        faults.add(fault);
+        schedule(faults.size() - 1);
+    }
+
+    private void schedule(int index) {
+        if (faults.get(index) instanceof Scheduled scheduled) {
+            events.in(Nanos.ofMillis(scheduled.atMs()) - site.world().nowNanos(),
+                    () -> outcomes.put(index, awaitTarget(scheduled)));
         }
     }
 

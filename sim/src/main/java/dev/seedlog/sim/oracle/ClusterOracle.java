@@ -102,6 +102,16 @@ public final class ClusterOracle {
         settleNanos = inFlightNanos;
     }
 
+    /** Passes the committed records of all partitions to an observer. */
+    public void observeRecords(ReplicaWatch.Observer observer) {
+        replicas.observe(observer);
+    }
+
+    /** Whether all acknowledged records would survive a power cut of this node. */
+    public boolean allowsPowerCut(ServerNode server) {
+        return budget.allowsPowerCut(server);
+    }
+
     /** The check of hot loops. */
     public EventRate rate() {
         return rate;

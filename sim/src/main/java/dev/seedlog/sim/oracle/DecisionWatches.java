@@ -16,6 +16,9 @@ import java.util.Set;
 /** Passes the messages and the renamed files of nodes to the watches of promises, votes and snapshots. */
 final class DecisionWatches implements IoObserver {
 
+    /** Only hostile clients send larger messages of the watched APIs. */
+    private static final int MAX_FRAME_BYTES = 1 << 16;
+
     private final ServerCluster cluster;
     private final MetadataReplay replay;
     private final PromiseWatch promises;
@@ -34,7 +37,7 @@ final class DecisionWatches implements IoObserver {
         apis.addAll(ControllerPromises.APIS);
         cluster.metadata().observe(replay);
         cluster.metadata().observe(snapshots);
-        world.observeIo(new WireTap(world, apis, this::onSent));
+        world.observeIo(new WireTap(world, apis, MAX_FRAME_BYTES, this::onSent));
         world.observeIo(this);
     }
 

@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param request the request
  * @param response the response; null if only the request was sent so far
  */
-record Exchange(String sender, Api api, long requestNanos, WireMessage request, @Nullable WireMessage response) {
+public record Exchange(String sender, Api api, long requestNanos, WireMessage request, @Nullable WireMessage response) {
 }

@@ -26,20 +26,22 @@ import org.jspecify.annotations.Nullable;
  * Decodes the requests of some APIs and their responses, as they leave their senders. It passes them on after the
  * current event of the world, when the turn that has sent them has also reported its commits.
  */
-final class WireTap implements IoObserver {
+public final class WireTap implements IoObserver {
 
-    /** Only hostile clients send larger messages of these APIs. */
-    private static final int MAX_FRAME_BYTES = 1 << 16;
+    
     private static final int MAX_DECODED_BYTES = 1 << 22;
 
     private final SimWorld world;
     private final Set<Api> apis;
+    private final int maxFrameBytes;
     private final Consumer<Exchange> receiver;
     private final Long2ObjectHashMap<Tap> taps = new Long2ObjectHashMap<>();
     private final Deque<Exchange> sent = new ArrayDeque<>();
     private String sender = "";
 
-    WireTap(SimWorld world, Set<Api> apis, Consumer<Exchange> receiver) {
+    /** Decodes the messages of these APIs that have at most {@code maxFrameBytes}. */
+    public WireTap(SimWorld world, Set<Api> apis, int maxFrameBytes, Consumer<Exchange> receiver) {
+        this.maxFrameBytes = maxFrameBytes;
         this.world = world;
         this.apis = apis;
         this.receiver = receiver;
@@ -98,7 +100,7 @@ final class WireTap implements IoObserver {
             if (sizeBytes < FrameSplitter.HEAD_BYTES) {
                 return false;
             }
-            boolean isWanted = sizeBytes <= MAX_FRAME_BYTES && apis.contains(Api.forId(head.getShort(0)));
+            boolean isWanted = sizeBytes <= maxFrameBytes && apis.contains(Api.forId(head.getShort(0)));
             if (!isWanted) {
                 add(head, null);
             }
@@ -138,7 +140,7 @@ final class WireTap implements IoObserver {
             do {
                 current = sizeBytes < Integer.BYTES ? null : pending.poll();
             } while (current != null && current.correlationId != head.getInt(0));
-            return current != null && current.decoded != null && sizeBytes <= MAX_FRAME_BYTES;
+            return current != null && current.decoded != null && sizeBytes <= maxFrameBytes;
         }
 
         @Override

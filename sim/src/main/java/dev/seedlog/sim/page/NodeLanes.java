@@ -43,13 +43,14 @@ public final class NodeLanes {
         if (timed.event() instanceof MachineEvent event) {
             addOfMachine(timed.nanos(), timed.node(), event, timed.text());
         } else if (page.hasNode(timed.node()) || timed.node().equals(Timeline.METADATA)) {
-            Mark mark = page.add(new Mark(Mark.Kind.LOG, timed.node(), timed.nanos(), timed.textWithSubject()));
-            if (!timed.subject().equals(Subject.THIS_NODE)) {
-                mark.about(timed.subject().toString());
-            }
-            addSubjects(timed.event(), mark);
+            addSubjects(timed.event(), addLine(timed));
             changeRole(timed);
         }
+    }
+
+    Mark addLine(TimedEvent timed) {
+        Mark mark = page.add(new Mark(Mark.Kind.LOG, timed.node(), timed.nanos(), timed.textWithSubject()));
+        return timed.subject().equals(Subject.THIS_NODE) ? mark : mark.about(timed.subject().toString());
     }
 
     /** A step of a transaction also concerns its producer epoch and its partitions. */

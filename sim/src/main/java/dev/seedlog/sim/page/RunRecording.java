@@ -37,7 +37,8 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
     @LateInit
     private Timeline timeline;
 
-    private RunRecording(Page page) {
+    /** Fills a page from the run that it {@linkplain #onStart observes}. */
+    public RunRecording(Page page) {
         this.page = page;
         this.nodes = new NodeLanes(page);
     }
@@ -49,7 +50,7 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
                 + Report.seconds(first.virtualNanos()) + ", hash " + first.trace().hex(), first.violations());
         RunRecording recording = new RunRecording(page);
         SeedResult again = SeedRun.run(run.plan(), new SeedlogNodes(), RunOptions.USUAL.observedBy(recording));
-        recording.timeline.coordinatorPartitions().forEach(page::addCoordinatorPartition);
+        recording.onEnd();
         if (!again.trace().hex().equals(first.trace().hex())) {
             page.addNote("The lanes show a second run, which differed from the first: " + Report.outcome(again) + ".");
         }
@@ -72,6 +73,16 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
         oracle = world.probes().logObserver();
         world.probes().observeLogs(this);
         world.observeIo(this);
+    }
+
+    /** Completes the page after the run. */
+    public void onEnd() {
+        timeline.coordinatorPartitions().forEach(page::addCoordinatorPartition);
+    }
+
+    /** Adds an event of a client to its lane. */
+    public void addOfClient(TimedEvent timed) {
+        nodes.addLine(timed);
     }
 
     private void add(TimedEvent timed) {

@@ -99,20 +99,14 @@ public final class Shrinker {
         }
     }
 
-    /** Removes all parts, then halves, quarters and finally single ones (delta debugging, Zeller and Hildebrandt). */
     private <T> void removeParts(Function<Plan, List<T>> parts, BiFunction<Plan, List<T>, Plan> without) {
-        int chunk = parts.apply(best.plan()).size();
-        while (chunk > 0) {
-            int from = 0;
-            List<T> left = parts.apply(best.plan());
-            while (from < left.size()) {
-                if (!failsWithSomeNoise(
-                        without.apply(best.plan(), left.subList(from, Math.min(from + chunk, left.size()))))) {
-                    from += chunk;
-                }
-                left = parts.apply(best.plan());
+        DeltaDebugging<T> search = new DeltaDebugging<>(parts.apply(best.plan()));
+        while (!search.proposal().isEmpty()) {
+            if (failsWithSomeNoise(without.apply(best.plan(), search.proposal()))) {
+                search.onFailed(parts.apply(best.plan()));
+            } else {
+                search.onPassed();
             }
-            chunk = chunk == 1 ? 0 : (Math.min(chunk, left.size()) + 1) / 2;
         }
     }
 

@@ -20,7 +20,7 @@ public record Line(long nanos, String node, String text, int times) {
     }
 
     /** The line with a column of at least this many characters for the node. */
-    String format(int nodeWidth) {
+    public String format(int nodeWidth) {
         return String.format(Locale.ROOT, "%10s  %-" + Math.max(MIN_NODE_WIDTH, nodeWidth) + "s  %s",
                 Report.seconds(nanos), node, whole());
     }

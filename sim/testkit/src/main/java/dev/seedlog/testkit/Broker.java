@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 public final class Broker {
 
     private final ClusterDriver driver;
+    private final DriverAccess access;
     private final ClusterNode node;
 
-    Broker(ClusterDriver driver, ClusterNode node) {
+    Broker(ClusterDriver driver, DriverAccess access, ClusterNode node) {
         this.driver = driver;
+        this.access = access;
         this.node = node;
     }
 
@@ -31,7 +33,7 @@ public final class Broker {
     /** Ends the broker at once if it runs, as {@code kill -9} does. Everything that it has written survives. */
     public Broker kill() {
         if (isRunning()) {
-            node.kill();
+            access.run(node::kill);
         }
         return this;
     }
@@ -39,7 +41,7 @@ public final class Broker {
     /** Shuts the broker down cleanly if it runs, and waits for its end. It hands its partitions over first. */
     public Broker stop() {
         if (isRunning()) {
-            node.resume().stop();
+            access.run(() -> node.resume().stop());
         }
         return this;
     }
@@ -50,10 +52,10 @@ public final class Broker {
      */
     public Broker restart() {
         stop();
-        node.start();
+        access.run(node::start);
         long running = driver.controllers().stream().filter(ClusterNode::isRunning).count();
         if (running > driver.controllers().size() / 2) {
-            node.awaitServing();
+            access.run(node::awaitServing);
         }
         return this;
     }
@@ -65,7 +67,7 @@ public final class Broker {
      */
     public Broker pause() {
         requireRunning("paused");
-        node.pause();
+        access.run(node::pause);
         return this;
     }
 
@@ -76,13 +78,13 @@ public final class Broker {
      */
     public Broker resume() {
         requireRunning("resumed");
-        node.resume();
+        access.run(node::resume);
         return this;
     }
 
     /** Partitions the broker from all other brokers until {@link Cluster#heal}. Clients still reach it. */
     public Broker isolate() {
-        node.isolate();
+        access.run(node::isolate);
         return this;
     }
 

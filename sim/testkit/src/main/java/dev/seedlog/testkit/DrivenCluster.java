@@ -15,9 +15,11 @@ import java.util.Map;
 abstract class DrivenCluster implements Cluster {
 
     private final ClusterDriver driver;
+    private final DriverAccess access;
 
-    DrivenCluster(ClusterDriver driver) {
+    DrivenCluster(ClusterDriver driver, DriverAccess access) {
         this.driver = driver;
+        this.access = access;
     }
 
     @Override
@@ -27,7 +29,7 @@ abstract class DrivenCluster implements Cluster {
 
     @Override
     public List<Broker> brokers() {
-        return driver.brokers().stream().map(node -> new Broker(driver, node)).toList();
+        return driver.brokers().stream().map(node -> new Broker(driver, access, node)).toList();
     }
 
     @Override
@@ -49,12 +51,12 @@ abstract class DrivenCluster implements Cluster {
             throw new IllegalArgumentException("topic '" + topic + "' has no partition " + partition
                     + ": its partitions are 0 to " + (image.partitionCount() - 1));
         }
-        return broker(driver.leaderOf(topic, partition).id());
+        return broker(access.call(() -> driver.leaderOf(topic, partition)).id());
     }
 
     @Override
     public Broker coordinatorOf(String group) {
-        return broker(driver.coordinatorOf(group).id());
+        return broker(access.call(() -> driver.coordinatorOf(group)).id());
     }
 
     @Override
@@ -71,7 +73,7 @@ abstract class DrivenCluster implements Cluster {
                         "topics have no setting '" + key + "'" + Spelling.hint(key, ConfigDefinition.TOPIC.names()));
             }
         }
-        driver.createTopic(TopicSpec.named(name).partitions(partitions).configs(configs));
+        access.run(() -> driver.createTopic(TopicSpec.named(name).partitions(partitions).configs(configs)));
     }
 
     @Override
@@ -80,7 +82,7 @@ abstract class DrivenCluster implements Cluster {
             throw new IllegalArgumentException(
                     "a network partition needs different brokers on its two sides, not " + side + " and " + otherSide);
         }
-        driver.partition(nodesOf(side), nodesOf(otherSide));
+        access.run(() -> driver.partition(nodesOf(side), nodesOf(otherSide)));
     }
 
     private List<ClusterNode> nodesOf(Collection<Broker> side) {
@@ -94,6 +96,6 @@ abstract class DrivenCluster implements Cluster {
 
     @Override
     public void heal() {
-        driver.heal();
+        access.run(driver::heal);
     }
 }

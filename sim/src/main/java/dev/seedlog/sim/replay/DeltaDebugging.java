@@ -1,0 +1,40 @@
+package dev.seedlog.sim.replay;
+
+import java.util.List;
+
+/**
+ * Proposes parts to remove from a failing input: all of them, then halves, quarters and finally single ones (Zeller and
+ * Hildebrandt). The caller tries each proposal, and reports the result.
+ *
+ * @param <T> the type of the parts
+ */
+public final class DeltaDebugging<T> {
+
+    private List<T> parts;
+    private int chunk;
+    private int from;
+
+    public DeltaDebugging(List<T> parts) {
+        this.parts = parts;
+        this.chunk = parts.size();
+    }
+
+    /** The parts to remove next; empty at the end. */
+    public List<T> proposal() {
+        if (from >= parts.size()) {
+            from = 0;
+            chunk = chunk == 1 ? 0 : (Math.min(chunk, parts.size()) + 1) / 2;
+        }
+        return parts.subList(from, Math.min(from + chunk, parts.size()));
+    }
+
+    /** The input still fails without the proposed parts, and has these left. */
+    public void onFailed(List<T> remaining) {
+        parts = remaining;
+    }
+
+    /** The input needs some of the proposed parts to fail. */
+    public void onPassed() {
+        from += chunk;
+    }
+}

@@ -1,0 +1,177 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.oracle.WireTap;
+import dev.seedlog.simjvm.Frames;
+import dev.seedlog.simjvm.ProcessObserver;
+import dev.seedlog.testkit.Journal.Kind;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.EndTxnRequest;
+import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.jspecify.annotations.Nullable;
+
+/** Follows one life of a process: it fills the journal and the traffic, and announces the process's moments. */
+final class ClientWatch implements ProcessObserver {
+
+    private static final Level MIN_LEVEL = Boolean.getBoolean("seedlog.debug") ? Level.DEBUG : Level.INFO;
+    private static final Set<Api> APIS = EnumSet.of(Api.PRODUCE, Api.OFFSET_COMMIT, Api.END_TXN, Api.JOIN_GROUP);
+
+    private final SimulatedRun run;
+    private final Supervisor process;
+    private final WireTap tap;
+    /** The offsets that it has last asked to commit. Auto-commit repeats them while it is idle. */
+    private final Map<Map.Entry<String, TopicPartition>, Long> lastOffsets = new HashMap<>();
+    private boolean isResponseLost;
+
+    ClientWatch(SimulatedRun run, Supervisor process) {
+        this.run = run;
+        this.process = process;
+        this.tap = new WireTap(run.world(), APIS, Integer.MAX_VALUE, exchange -> {
+            if (exchange.response() == null) {
+                onRequest(exchange.request());
+            } else {
+                onResponse(exchange.request(), exchange.response());
+            }
+        });
+    }
+
+    @Override
+    public boolean isLogged(Level level, String className) {
+        return level.getSeverity() >= MIN_LEVEL.getSeverity();
+    }
+
+    @Override
+    public void onLog(Level level, String className, String line) {
+        String origin = (level == Level.WARNING ? "WARN" : level) + " " + className.substring(className.lastIndexOf('.') + 1);
+        process.note(level == Level.ERROR || Frames.isApplication(className) ? Kind.STEP : Kind.DETAIL,
+                className.isEmpty() ? line : origin + ": " + line, null);
+    }
+
+    @Override
+    public void onUncaught(Throwable thrown) {
+        process.onUncaught(thrown);
+    }
+
+    @Override
+    public void onAssertion(AssertionError created) {
+        process.onAssertion(created);
+    }
+
+    @Override
+    public void onPoll(Object polled) {
+        if (polled instanceof ConsumerRecords<?, ?> records && !records.isEmpty()) {
+            RecordRange.spanning(StreamSupport.stream(records.spliterator(), false).map(RecordRange::of))
+                    .forEach(range -> process.note(Kind.STEP, "polled " + range, range));
+            process.onMoment(Moment.AFTER_POLL);
+        }
+    }
+
+    /** Kafka's clients write each request with one call. */
+    @Override
+    public void onWrite(long connection, byte[] bytes) {
+        Api api = bytes.length < Integer.BYTES + Short.BYTES ? null
+                : Api.forId(ByteBuffer.wrap(bytes).getShort(Integer.BYTES));
+        process.note(Kind.REQUEST, "sends " + (api == null ? "" : api.apiName() + ", ") + bytes.length
+                + " bytes, checksum " + Integer.toHexString(Arrays.hashCode(bytes)), null);
+        decode(connection, true, bytes);
+    }
+
+    @Override
+    public boolean onReceive(long connection, byte[] bytes) {
+        isResponseLost = false;
+        decode(connection, false, bytes);
+        return !isResponseLost;
+    }
+
+    private void decode(long connection, boolean isRequest, byte[] bytes) {
+        tap.onSent(connection, isRequest, "", "", bytes);
+        tap.afterEvent();
+    }
+
+    private void onRequest(WireMessage request) {
+        if (request instanceof JoinGroupRequest join) {
+            process.onSessionTimeout(join.sessionTimeoutMs());
+        } else if (request instanceof OffsetCommitRequest commit) {
+            commit.topics().forEach(topic -> topic.partitions().forEach(partition -> onCommit(commit.groupId(),
+                    new TopicPartition(topicName(topic.name(), topic.topicId()), partition.partitionIndex()),
+                    partition.committedOffset())));
+        } else if (request instanceof EndTxnRequest end) {
+            process.note(Kind.STEP, "asks to " + (end.committed() ? "commit" : "abort") + " its transaction", null);
+        }
+        if (request instanceof ProduceRequest || isCommit(request)) {
+            process.onMoment(isCommit(request) ? Moment.BEFORE_COMMIT : Moment.BEFORE_SEND);
+        }
+    }
+
+    private static boolean isCommit(WireMessage request) {
+        return request instanceof OffsetCommitRequest || request instanceof EndTxnRequest end && end.committed();
+    }
+
+    private void onCommit(String group, TopicPartition partition, long offset) {
+        RecordRange covered = run.traffic().onCommit(run.world().nowNanos(), process.name(), group, partition, offset);
+        if (!Objects.equals(lastOffsets.put(Map.entry(group, partition), offset), offset)) {
+            process.note(Kind.STEP, "asks to commit offset " + offset + " of " + partition, covered);
+        }
+    }
+
+    private void onResponse(WireMessage request, WireMessage response) {
+        if (isResponseLost || !(request instanceof ProduceRequest || isCommit(request))) {
+            return;
+        }
+        isResponseLost = process.onMoment(isCommit(request) ? Moment.AFTER_COMMIT : Moment.AFTER_SEND);
+        String what = isCommit(request) ? "its commit" : "its send";
+        if (isResponseLost) {
+            process.note(Kind.TURNING_POINT, "loses the response to " + what + ", and the connection", null);
+            return;
+        }
+        Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
+        response.countErrors(code -> errors.add(ErrorCode.forCode(code)));
+        errors.remove(ErrorCode.NONE);
+        errors.forEach(error -> process.note(Kind.STEP, "gets " + error + " for " + what, null));
+        if (request instanceof ProduceRequest sent && response instanceof ProduceResponse produced) {
+            onProduced(sent, produced);
+        }
+    }
+
+    private void onProduced(ProduceRequest request, ProduceResponse response) {
+        Map<TopicPartition, @Nullable Payload> batches = new HashMap<>();
+        request.topicData().forEach(topic -> topic.partitionData().forEach(data -> batches
+                .put(new TopicPartition(topicName(topic.name(), topic.topicId()), data.index()), data.records())));
+        response.responses().forEach(topic -> topic.partitionResponses().forEach(result -> {
+            TopicPartition partition = new TopicPartition(topicName(topic.name(), topic.topicId()), result.index());
+            if (batches.get(partition) instanceof Payload.Bytes sent && result.errorCode() == ErrorCode.NONE.code()) {
+                BufferSlice batch = sent.slice();
+                RecordRange records = new RecordRange(partition, result.baseOffset(),
+                        result.baseOffset() + new RecordBatch().wrap(batch.buffer(), batch.offset()).lastOffsetDelta());
+                run.traffic().onAcknowledged(records);
+                process.note(Kind.STEP, "produced " + records, records);
+            }
+        }));
+    }
+
+    /** Newer versions of a request have only the id. */
+    private String topicName(String name, Uuid id) {
+        TopicImage topic = run.cluster().metadata().topics().topic(id);
+        return topic != null ? topic.name() : name.isEmpty() ? id.toString() : name;
+    }
+}

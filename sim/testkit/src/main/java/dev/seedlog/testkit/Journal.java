@@ -1,0 +1,105 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.sim.page.RunRecording;
+import dev.seedlog.sim.report.Line;
+import dev.seedlog.sim.report.Note;
+import dev.seedlog.sim.report.TimedEvent;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The events of a run as the author of an application sees them. The oldest are dropped. */
+final class Journal {
+
+    private static final int MAX_ENTRIES = 100_000;
+    private static final int MAX_CHARACTERS = 2_000;
+
+    /** The kinds of entries. */
+    enum Kind {
+        /** A request, with the checksum of its bytes. */
+        REQUEST,
+        /** A log line of a library, or an event of the cluster that the application need not notice. */
+        DETAIL,
+        /** A poll, an acknowledgement, a commit or a log line of the application. */
+        STEP,
+        /** A fault, a restart or a rebalance. */
+        TURNING_POINT
+    }
+
+    /** An event, with the records that it concerns. Its text is only made for a report. */
+    record Entry(long nanos, String source, Kind kind, Supplier<String> text, @Nullable RecordRange records) {
+
+        Line line() {
+            return new Line(nanos, source, text.get(), 1);
+        }
+    }
+
+    private final LongSupplier nowNanos;
+    private final CommittedRecords records;
+    private final @Nullable RunRecording page;
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    Journal(LongSupplier nowNanos, CommittedRecords records, @Nullable RunRecording page) {
+        this.nowNanos = nowNanos;
+        this.records = records;
+        this.page = page;
+    }
+
+    CommittedRecords records() {
+        return records;
+    }
+
+    /** Adds an event of a process. */
+    void add(String process, Kind kind, String text, @Nullable RecordRange about) {
+        String kept = text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + " ...";
+        add(new Entry(nowNanos.getAsLong(), process, kind, () -> kept, about));
+        if (page != null && kind.compareTo(Kind.STEP) >= 0) {
+            page.addOfClient(new TimedEvent(nowNanos.getAsLong(), process,
+                    new Note(about == null ? Subject.THIS_NODE : Subject.of(about.partition()), kept)));
+        }
+    }
+
+    /** Adds an event of a broker or a machine. */
+    void add(TimedEvent timed, Kind kind) {
+        add(new Entry(timed.nanos(), timed.node(), kind, timed::textWithSubject, null));
+    }
+
+    private void add(Entry entry) {
+        if (entries.size() == MAX_ENTRIES) {
+            entries.removeFirst();
+        }
+        entries.add(entry);
+    }
+
+    List<Entry> entries(Predicate<Kind> isWanted) {
+        return entries.stream().filter(entry -> isWanted.test(entry.kind)).toList();
+    }
+
+    List<Line> lines() {
+        return entries.stream().map(Entry::line).toList();
+    }
+
+    /**
+     * The first request that differs between two runs, or else the first other event: one line for each run. Log lines
+     * come second, because they may name threads or real durations. The list is empty if all are equal.
+     */
+    List<String> firstDifference(Journal other) {
+        List<String> ofRequests = firstDifference(other, Kind.REQUEST::equals);
+        return ofRequests.isEmpty() ? firstDifference(other, kind -> kind != Kind.DETAIL) : ofRequests;
+    }
+
+    private List<String> firstDifference(Journal other, Predicate<Kind> isCompared) {
+        Object[] own = entries(isCompared).stream().map(Entry::line).toArray();
+        Object[] others = other.entries(isCompared).stream().map(Entry::line).toArray();
+        int index = Arrays.mismatch(own, others);
+        return index < 0 ? List.of()
+                : Stream.of(own, others).map(lines -> index < lines.length ? lines[index].toString() : " ends").toList();
+    }
+}

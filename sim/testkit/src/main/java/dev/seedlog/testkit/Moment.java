@@ -1,0 +1,28 @@
+package dev.seedlog.testkit;
+
+/**
+ * A point in the work of a process at which a fault can hit. The process still runs until all of its threads wait, so it
+ * may write to a fake database. But no request that it makes from this point on leaves before the fault.
+ */
+public enum Moment {
+    /** {@code KafkaConsumer.poll} returns records. */
+    AFTER_POLL("after its next poll"),
+    /** A producer is about to send a batch to its broker. */
+    BEFORE_SEND("before its next send"),
+    /** The response to a batch arrives. */
+    AFTER_SEND("after its next send"),
+    /** A request to commit offsets or a transaction is about to be sent. */
+    BEFORE_COMMIT("before its next commit"),
+    /** The response to such a request arrives. */
+    AFTER_COMMIT("after its next commit");
+
+    private final String words;
+
+    Moment(String words) {
+        this.words = words;
+    }
+
+    String words() {
+        return words;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.sim.report.Report;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks of an application that reads one topic and writes another. Each throws an {@link AssertionError} that names the
+ * first wrong record, as {@code topic-partition@offset}.
+ *
+ * <pre>{@code
+ * sim.awaitConsumed("shipping", "orders");
+ * sim.assertPipeline("orders", "shipments").losesNothing().duplicatesNothing().keepsKeyOrder();
+ * }</pre>
+ *
+ * <p>An output belongs to the input with the same id. By default, the id of a record is its value.
+ */
+public final class PipelineAssert {
+
+    /** A record with its id, which is null if the checks ignore it. */
+    private record Identified(RecordRange position, @Nullable String key, @Nullable Object id) {
+
+        @Override
+        public String toString() {
+            return id + " (" + position + ")";
+        }
+    }
+
+    /** An input with its outputs, by partition and offset. */
+    private record Match(Identified input, List<RecordRange> outputs) {
+    }
+
+    private final SimulatedRun run;
+    private final String inputTopic;
+    private final String outputTopic;
+    private Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> inputId = ofText(ConsumerRecord::value);
+    private Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> outputId = inputId;
+
+    PipelineAssert(SimulatedRun run, String inputTopic, String outputTopic) {
+        this.run = run;
+        this.inputTopic = inputTopic;
+        this.outputTopic = outputTopic;
+    }
+
+    /**
+     * Sets the ids of inputs and outputs, whose keys and values are read as UTF-8. Each input needs an id of its own.
+     * A record with the id null is ignored, such as an input that the application filters out.
+     */
+    public PipelineAssert matchedBy(Function<ConsumerRecord<String, String>, @Nullable Object> ofInput,
+            Function<ConsumerRecord<String, String>, @Nullable Object> ofOutput) {
+        return matchedByBytes(ofText(ofInput), ofText(ofOutput));
+    }
+
+    /** Sets the ids as {@link #matchedBy} does, for binary formats. Ids are compared with {@code equals}. */
+    public PipelineAssert matchedByBytes(Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> ofInput,
+            Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> ofOutput) {
+        inputId = ofInput;
+        outputId = ofOutput;
+        return this;
+    }
+
+    private static Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> ofText(
+            Function<ConsumerRecord<String, String>, @Nullable Object> id) {
+        return raw -> id.apply(CommittedRecords.asText(raw));
+    }
+
+    /** Checks that every input has an output. This waits for missing ones for ten minutes of virtual time. */
+    public PipelineAssert losesNothing() {
+        run.await(SimulatedRun.TIMEOUT, () -> {
+            List<Match> lost = matches().filter(match -> match.outputs.isEmpty()).toList();
+            return lost.isEmpty() ? null : "The input " + lost.get(0).input
+                    + (lost.size() == 1 ? " has" : " and " + (lost.size() - 1) + " more have") + " no output in " + outputTopic;
+        });
+        return this;
+    }
+
+    /** Checks that no input has two outputs. Call {@link Simulation#awaitConsumed} first, or one may still follow. */
+    public PipelineAssert duplicatesNothing() {
+        matches().filter(match -> match.outputs.size() > 1).findFirst().ifPresent(match -> {
+            throw new AssertionError(
+                    "The input " + match.input + " has " + match.outputs.size() + " outputs: " + match.outputs + ".");
+        });
+        return this;
+    }
+
+    /**
+     * Checks that the inputs with one key have their first outputs in one partition, and in their own order. Inputs
+     * without a key have no order.
+     */
+    public PipelineAssert keepsKeyOrder() {
+        Map<Map.Entry<String, TopicPartition>, Match> latest = new HashMap<>();
+        matches().filter(match -> !match.outputs.isEmpty()).forEach(match -> {
+            String key = match.input.key;
+            Match earlier = key == null ? null : latest.put(Map.entry(key, match.input.position.partition()), match);
+            if (earlier != null && !earlier.outputs.get(0).isBefore(match.outputs.get(0))) {
+                throw new AssertionError("The input " + earlier.input + " comes before " + match.input
+                        + " with the same key, but its output " + earlier.outputs.get(0) + " does not come before "
+                        + match.outputs.get(0) + ".");
+            }
+        });
+        if (latest.isEmpty()) {
+            throw new AssertionError("No input of " + inputTopic + " has both a key and an output, so there is no order.");
+        }
+        return this;
+    }
+
+    /**
+     * Checks that a group never asked to commit an input before an output of it was acknowledged. A crash at that moment
+     * would lose the input, so this finds the bug without the crash. Offsets in transactions are always safe.
+     */
+    public PipelineAssert commitsAfterOutput(String group) {
+        Traffic traffic = run.traffic();
+        matches().forEach(match -> traffic.commitOf(group, match.input.position).ifPresent(commit -> {
+            if (match.outputs.stream().noneMatch(output -> traffic.wasAcknowledgedBefore(output, commit))) {
+                throw new AssertionError("The input " + match.input + " had no acknowledged output when process "
+                        + commit.process() + " asked to commit it, at " + Report.seconds(commit.nanos()) + ".");
+            }
+        }));
+        if (!run.journal().records().offsets().containsKey(group)) {
+            throw new AssertionError("Group '" + group + "' has not committed any offset.");
+        }
+        return this;
+    }
+
+    private Stream<Match> matches() {
+        // The outputs are read first, so that each has its input even if the test's functions let time pass.
+        List<Identified> outputs = identify(outputTopic, outputId);
+        Map<Object, Match> matches = new LinkedHashMap<>();
+        for (Identified input : identify(inputTopic, inputId)) {
+            Match other = matches.put(input.id, new Match(input, new ArrayList<>()));
+            if (other != null) {
+                throw new AssertionError("The inputs " + other.input + " and " + input + " have one id; see matchedBy.");
+            }
+        }
+        if (matches.isEmpty()) {
+            throw new AssertionError("No input of " + inputTopic + " has an id; see matchedBy.");
+        }
+        for (Identified output : outputs) {
+            Match match = matches.get(output.id);
+            if (match == null) {
+                throw new AssertionError("The output " + output + " belongs to no input; see matchedBy.");
+            }
+            match.outputs.add(output.position);
+        }
+        return matches.values().stream();
+    }
+
+    private List<Identified> identify(String topic, Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> id) {
+        return run.journal().records().of(topic).stream().map(record -> new Identified(RecordRange.of(record),
+                record.key() == null ? null : new String(record.key(), StandardCharsets.ISO_8859_1), id.apply(record)))
+                .filter(record -> record.id != null).toList();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.SeededRandom;
+import dev.seedlog.sim.draw.Durations;
+import dev.seedlog.sim.draw.Fault;
+import dev.seedlog.sim.draw.FaultDraw;
+import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.FaultMix;
+import dev.seedlog.sim.draw.FaultTargets;
+import dev.seedlog.sim.draw.Target;
+import dev.seedlog.sim.report.Report;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws the faults of a period, and schedules those that the plan keeps. The draws depend only on the seed, so a fault
+ * stays the same when others are removed.
+ */
+final class RandomFaults {
+
+    /** The faults of brokers that a client notices. Each seed has about a third of these kinds (swarm testing). */
+    private static final List<FaultKind> OF_BROKERS = List.of(FaultKind.KILL, FaultKind.POWER_CUT,
+            FaultKind.CLEAN_RESTART, FaultKind.PAUSE);
+    private static final List<FaultKind> OF_LINKS = List.of(FaultKind.PARTITION, FaultKind.ONE_WAY_PARTITION,
+            FaultKind.RESET, FaultKind.SLOW_LINK);
+    private static final long MEAN_GAP_NANOS = Nanos.ofSeconds(20);
+    private static final int MAX_DOWN_MS = 10_000;
+    /** Longer than Kafka's default of {@code delivery.timeout.ms}, so that sends fail. */
+    private static final int LONG_OUTAGE_MS = 130_000;
+    private static final int LONG_OUTAGE_ODDS = 8;
+
+    /** A fault in words, and the action that schedules it. */
+    private record Drawn(long atNanos, String words, Runnable schedule) {
+    }
+
+    private final SimulatedRun run;
+    private final FaultPlan plan;
+    private final List<String> injected = new ArrayList<>();
+    private int periods;
+    private int drawnCount;
+
+    RandomFaults(SimulatedRun run, FaultPlan plan) {
+        this.run = run;
+        this.plan = plan;
+    }
+
+    /** The faults so far, with the numbers by which a plan keeps them. */
+    List<String> injected() {
+        return injected;
+    }
+
+    void inject(long durationNanos, List<Supervisor> victims) {
+        RandomSource random = new SeededRandom(plan.seed()).fork("faults " + periods++);
+        List<Drawn> faults = new ArrayList<>(ofCluster(durationNanos, random.fork("cluster")));
+        int maxCount = 2 + (int) (2 * durationNanos / MEAN_GAP_NANOS);
+        for (int left = victims.isEmpty() ? 0 : 1 + random.nextInt(maxCount); left > 0; left--) {
+            faults.add(ofProcess(victims.get(random.nextInt(victims.size())), durationNanos, random));
+        }
+        faults.sort(Comparator.comparingLong(Drawn::atNanos));
+        run.onFault(durationNanos);
+        for (Drawn fault : faults) {
+            if (plan.admits(++drawnCount)) {
+                injected.add(drawnCount + ". " + fault.words);
+                fault.schedule.run();
+            }
+        }
+    }
+
+    private List<Drawn> ofCluster(long durationNanos, RandomSource random) {
+        List<Target> nodes = run.cluster().nodes().stream().<Target>map(node -> new Target.Node(node.id())).toList();
+        boolean hasLinks = nodes.size() > 1 || run.processes(Supervisor.Role.APPLICATION).findAny().isPresent();
+        Map<FaultKind, Long> gaps = new EnumMap<>(FaultKind.class);
+        Stream.concat(OF_BROKERS.stream(), hasLinks ? OF_LINKS.stream() : Stream.empty())
+                .filter(kind -> random.nextInt(3) == 0)
+                .forEach(kind -> gaps.put(kind, Math.min(durationNanos, MEAN_GAP_NANOS)));
+        FaultDraw draw = new FaultDraw(random, new FaultMix(gaps, Map.of(), 0, Nanos.ofMillis(MAX_DOWN_MS)),
+                new FaultTargets(nodes, nodes, List.of(), List.of(), List.of(), List.of()));
+        int nowMs = Math.toIntExact(Nanos.toMillis(run.world().nowNanos()));
+        return draw.draw(durationNanos).stream().map(Fault.Scheduled.class::cast).map(relative -> {
+            Fault.Scheduled fault = relative.at(nowMs + relative.atMs());
+            return new Drawn(Nanos.ofMillis(relative.atMs()), fault.toString(), () -> {
+                run.onFault(Nanos.ofMillis(relative.atMs() + fault.durationMs()));
+                run.cluster().inject(fault);
+            });
+        }).toList();
+    }
+
+    /** Most of these wait for a moment, because the time between a write and its commit is too short to hit by chance. */
+    private Drawn ofProcess(Supervisor victim, long durationNanos, RandomSource random) {
+        long delayNanos = Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos)));
+        long deadlineNanos = run.world().nowNanos() + durationNanos;
+        Effect effect = effectOn(victim, random);
+        String time = Report.seconds(run.world().nowNanos() + delayNanos);
+        Runnable action = effect.action;
+        if (action != null && random.nextInt(4) == 0) {
+            return new Drawn(delayNanos, effect.words + " at " + time, () -> run.world().in(delayNanos, action));
+        }
+        List<Moment> moments = action == null ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : List.of(Moment.values());
+        Moment moment = moments.get(random.nextInt(moments.size()));
+        return new Drawn(delayNanos, effect.words + " " + moment.words() + ", from " + time,
+                () -> run.world().in(delayNanos, () -> victim.at(moment, action, deadlineNanos)));
+    }
+
+    /** A fault of a process without its time. One without an action loses a response. */
+    private record Effect(String words, @Nullable Runnable action) {
+    }
+
+    private static Effect effectOn(Supervisor victim, RandomSource random) {
+        String name = victim.name();
+        long shortNanos = Nanos.ofMillis(FaultDraw.mostlyShortMs(random, MAX_DOWN_MS));
+        LongSupplier pastSession = () -> Nanos.ofMillis(victim.sessionTimeoutMs() + MAX_DOWN_MS / 2) + shortNanos;
+        long outageNanos = random.nextInt(LONG_OUTAGE_ODDS) == 0 ? Nanos.ofMillis(LONG_OUTAGE_MS) : shortNanos;
+        Effect crash = new Effect("crash " + name, () -> victim.crash(shortNanos));
+        List<Effect> effects = List.of(crash, crash, crash,
+                new Effect("pause " + name + " for " + Durations.text(shortNanos), () -> victim.pause(shortNanos)),
+                new Effect("pause " + name + " past its session", () -> victim.pause(pastSession.getAsLong())),
+                new Effect("isolate " + name + " for " + Durations.text(outageNanos), () -> victim.isolate(outageNanos)),
+                new Effect("isolate " + name + " past its session", () -> victim.isolate(pastSession.getAsLong())),
+                new Effect("lose the response to " + name, null));
+        return effects.get(random.nextInt(effects.size()));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.TopicPartition;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** The offsets of a partition from {@code first} to {@code last}, both included. */
+record RecordRange(TopicPartition partition, long first, long last) {
+
+    static RecordRange of(ConsumerRecord<?, ?> record) {
+        return new RecordRange(new TopicPartition(record.topic(), record.partition()), record.offset(), record.offset());
+    }
+
+    /** Joins ascending ranges to one for each partition. */
+    static List<RecordRange> spanning(Stream<RecordRange> parts) {
+        return List.copyOf(parts.collect(Collectors.toMap(RecordRange::partition, part -> part,
+                (low, high) -> new RecordRange(low.partition, low.first, high.last), TreeMap::new)).values());
+    }
+
+    boolean isBefore(RecordRange other) {
+        return partition.equals(other.partition) && last < other.first;
+    }
+
+    boolean contains(RecordRange other) {
+        return partition.equals(other.partition) && first <= other.first && other.last <= last;
+    }
+
+    /** For example {@code orders-0@17} or {@code orders-0@17..20}. */
+    @Override
+    public String toString() {
+        return partition + "@" + first + (first == last ? "" : ".." + last);
+    }
+}

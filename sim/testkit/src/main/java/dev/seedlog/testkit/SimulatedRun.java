@@ -1,0 +1,267 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.sim.draw.Durations;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.oracle.EventRate;
+import dev.seedlog.sim.page.RunRecording;
+import dev.seedlog.sim.report.RecordEvent;
+import dev.seedlog.sim.report.TimedEvent;
+import dev.seedlog.sim.report.Timeline;
+import dev.seedlog.simjvm.SimulatedJvm;
+import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.SimFailure;
+import dev.seedlog.simworld.SimWorld;
+import dev.seedlog.testkit.Journal.Kind;
+import dev.seedlog.testkit.Supervisor.Role;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
+
+/**
+ * One run of a test. The caller's thread drives the world. The test's body is a simulated process itself, so it can use
+ * clients, locks and clocks as the application does.
+ */
+final class SimulatedRun implements DriverAccess {
+
+    /** Longer than a rebalance with Kafka's defaults, which waits five minutes for a lost member. */
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private static final String LIMIT_PROPERTY = "seedlog.virtual.minutes";
+    private static final Duration MAX_DURATION = Duration.ofDays(20);
+    private static final long MIN_POLL_NANOS = Nanos.ofMillis(10);
+    private static final long MAX_POLL_NANOS = Nanos.ofSeconds(1);
+    /** The machines of the driver and the sources of the timeline. */
+    private static final Set<String> RESERVED_NAMES = Set.of("admin", "client", "network", Timeline.METADATA);
+
+    private final FaultPlan plan;
+    private final @Nullable RunRecording recording;
+    private final SimulatedCluster cluster;
+    private final Journal journal;
+    private final Traffic traffic = new Traffic();
+    private final RandomFaults faults;
+    private final Simulation simulation;
+    private final Map<String, Supervisor> processes = new LinkedHashMap<>();
+    private @Nullable SimulatedJvm jvm;
+    private long faultsEndNanos = -1;
+    private boolean hasPassed;
+    private String failurePrefix = "";
+    private @Nullable Throwable thrown;
+
+    SimulatedRun(ClusterSpec spec, FaultPlan plan, @Nullable RunRecording recording) {
+        this.plan = plan;
+        this.recording = recording;
+        SimulatedCluster.Builder builder = ClusterDriver.simulated(plan.seed());
+        spec.applyTo(builder);
+        cluster = builder.build();
+        journal = new Journal(cluster::nowNanos, new CommittedRecords(cluster::metadata), recording);
+        faults = new RandomFaults(this, plan);
+        simulation = new Simulation(this, plan.seed());
+    }
+
+    /** Runs the body of the test until it ends, and then ends all threads. */
+    Outcome execute(SimulatedJvm.Main body) {
+        try (SimulatedJvm opened = SimulatedJvm.open(world())) {
+            jvm = opened;
+            startCluster();
+            Outcome.Failure failure = drive(start(Timeline.TEST, Role.TEST, () -> {
+                body.run();
+                requireScriptedFaults();
+                hasPassed = true;
+            }));
+            if (recording != null) {
+                recording.onEnd();
+            }
+            return new Outcome(plan, failure, world().nowNanos(), world().trace().hash(), faults.injected(), journal);
+        }
+    }
+
+    private void startCluster() {
+        if (recording != null) {
+            recording.onStart(cluster);
+        }
+        cluster.oracle().observeRecords(journal.records());
+        // Applications delete records, as Kafka Streams does in its repartition topics.
+        cluster.servers().metadata().whenNewer((before, after) -> after.topics().byId().values()
+                .forEach(topic -> cluster.allowDeleteRecords(topic.name())));
+        cluster.start();
+        cluster.timeline().observe(this::onEvent);
+    }
+
+    private void onEvent(TimedEvent timed) {
+        Supervisor process = processes.get(timed.node());
+        boolean isOfApplication = process != null && process.role() == Role.APPLICATION;
+        boolean isOfMachine = timed.event() instanceof MachineEvent
+                && (isOfApplication || cluster.servers().named(timed.node()).isPresent());
+        journal.add(timed, isOfMachine || timed.event() instanceof RecordEvent.Assigned ? Kind.TURNING_POINT : Kind.DETAIL);
+        if (process != null && isOfApplication && timed.event() instanceof MachineEvent.Exited exited) {
+            process.onExited(exited.reason());
+        }
+    }
+
+    private Outcome.@Nullable Failure drive(Supervisor test) {
+        long maxMinutes = Long.getLong(LIMIT_PROPERTY, 60);
+        BooleanSupplier isOver = () -> hasPassed || thrown != null || !test.isRunning();
+        try {
+            while (!isOver.getAsBoolean()) {
+                long leftNanos = Math.max(0, nanosOf(Duration.ofMinutes(maxMinutes)) - world().nowNanos());
+                if (!world().runUntil(() -> isOver.getAsBoolean() || jvm().hasCall(), leftNanos)) {
+                    return new Outcome.Failure("The test has not ended after " + maxMinutes + " minutes of virtual time (-D"
+                            + LIMIT_PROPERTY + ")." + jvm().stacks(), null, false);
+                }
+                if (jvm().hasCall()) {
+                    jvm().runCall();
+                }
+            }
+        } catch (SimFailure | EventRate.Exceeded e) {
+            return jvm().failure().map(failure -> new Outcome.Failure(String.valueOf(failure.getMessage()), failure, false))
+                    .orElseGet(() -> new Outcome.Failure("Seedlog itself has failed; please report it: " + e, e, false));
+        }
+        if (thrown != null) {
+            return failureOf(thrown);
+        }
+        return hasPassed ? null : new Outcome.Failure(
+                "The test called System.exit; start code that does so with Simulation.process.", null, false);
+    }
+
+    /** A failed assumption skips its seed. */
+    private Outcome.@Nullable Failure failureOf(Throwable cause) {
+        if (cause.getClass().getName().equals("org.opentest4j.TestAbortedException")) {
+            return null;
+        }
+        String reason = cause instanceof AssertionError && cause.getMessage() != null ? cause.getMessage().strip()
+                : cause.toString();
+        String ofCluster = cluster.oracle().violations().stream().findFirst()
+                .map(violation -> "\n  The cluster itself has broken a guarantee: " + violation.what()).orElse("");
+        return new Outcome.Failure(failurePrefix + reason + ofCluster, cause, true);
+    }
+
+    private void requireScriptedFaults() {
+        processes.values().forEach(process -> process.pendingMoment().ifPresent(moment -> {
+            throw new AssertionError("The test ended before the fault that should hit process " + process.name() + " "
+                    + moment.words() + ".");
+        }));
+    }
+
+    /** Ends the run after the current turn. Only the first failure counts. */
+    void fail(String prefix, Throwable cause) {
+        if (thrown == null) {
+            failurePrefix = prefix;
+            thrown = cause;
+        }
+    }
+
+    Supervisor start(String name, Role role, SimulatedJvm.Main main) {
+        if (!name.matches("\\w[\\w.-]*")) {
+            throw new IllegalArgumentException("'" + name + "' is no name for a process: use letters, digits and hyphens");
+        }
+        if (RESERVED_NAMES.contains(name) || world().nodes().stream().anyMatch(node -> node.name().equals(name))) {
+            throw new IllegalArgumentException("the name '" + name + "' is taken: give the process another one");
+        }
+        Supervisor process = new Supervisor(this, name, role, main);
+        processes.put(name, process);
+        return process;
+    }
+
+    Stream<Supervisor> processes(Role role) {
+        return processes.values().stream().filter(process -> process.role() == role);
+    }
+
+    /** A fault lasts for this time from now. */
+    void onFault(long durationNanos) {
+        faultsEndNanos = Math.max(faultsEndNanos, world().nowNanos() + durationNanos);
+    }
+
+    boolean hasHadFaultSince(long nanos) {
+        return faultsEndNanos >= nanos || !cluster.nodes().stream().allMatch(SimulatedNode::isServing);
+    }
+
+    // ---- for simulated threads ----
+
+    void requireInside() {
+        if (jvm == null || !jvm.isInside()) {
+            throw new IllegalStateException("A simulation can be used only by its test method and its processes, "
+                    + "not before or after them or by other threads.");
+        }
+    }
+
+    @Override
+    public <T> T call(Supplier<T> action) {
+        requireInside();
+        return jvm().callOnDriver(action);
+    }
+
+    void sleep(long nanos) {
+        requireInside();
+        jvm().sleep(nanos);
+    }
+
+    void awaitEndOfFaults() {
+        while (world().nowNanos() <= faultsEndNanos) {
+            sleep(faultsEndNanos - world().nowNanos() + 1);
+        }
+    }
+
+    /** Polls, less often the longer it takes, until {@code obstacle} returns null in place of a sentence's start. */
+    void await(Duration timeout, Supplier<@Nullable String> obstacle) {
+        long startNanos = world().nowNanos();
+        for (String found = obstacle.get(); found != null; found = obstacle.get()) {
+            long waitedNanos = world().nowNanos() - startNanos;
+            if (waitedNanos >= nanosOf(timeout)) {
+                throw new AssertionError(found + " after " + Durations.text(nanosOf(timeout)) + " of virtual time.");
+            }
+            sleep(Math.max(MIN_POLL_NANOS, Math.min(waitedNanos / 10, MAX_POLL_NANOS)));
+        }
+    }
+
+    static long nanosOf(Duration duration) {
+        if (duration.toMillis() < 1 || duration.compareTo(MAX_DURATION) > 0) {
+            throw new IllegalArgumentException(
+                    "a duration must be from 1 ms to " + MAX_DURATION.toDays() + " days, not " + duration);
+        }
+        return duration.toNanos();
+    }
+
+    // ---- parts ----
+
+    boolean hasStarted() {
+        return jvm != null;
+    }
+
+    SimulatedJvm jvm() {
+        return Objects.requireNonNull(jvm);
+    }
+
+    Simulation simulation() {
+        return simulation;
+    }
+
+    SimulatedCluster cluster() {
+        return cluster;
+    }
+
+    SimWorld world() {
+        return cluster.world();
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    Traffic traffic() {
+        return traffic;
+    }
+
+    RandomFaults faults() {
+        return faults;
+    }
+}

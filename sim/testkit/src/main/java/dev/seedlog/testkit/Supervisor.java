@@ -1,0 +1,204 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.simjvm.SimulatedJvm;
+import dev.seedlog.simworld.SimNode;
+import dev.seedlog.testkit.Journal.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a process, injects its faults, and restarts it after a crash or a failure, as Kubernetes would. */
+final class Supervisor {
+
+    static final long RESTART_NANOS = Nanos.ofSeconds(1);
+    /** The deadline of a scripted fault. */
+    static final long NO_DEADLINE = Long.MAX_VALUE;
+
+    /** A process that fails this often without a fault in between has a bug. */
+    private static final int MAX_FAILURES = 5;
+    /** Kafka's default of {@code session.timeout.ms}. */
+    private static final int DEFAULT_SESSION_MS = 45_000;
+
+    /** The kinds of processes. Only an application's machine gets network faults, and restarts. */
+    enum Role { APPLICATION, FEED, TEST }
+
+    /** A fault that waits for a moment. One without an action loses the response. */
+    private record Trigger(Moment moment, @Nullable Runnable action, long deadlineNanos) {
+    }
+
+    private final SimulatedRun run;
+    private final String name;
+    private final Role role;
+    private final NodeProgram program;
+    private final SimNode machine;
+    private final List<Trigger> triggers = new ArrayList<>();
+    private int sessionTimeoutMs = DEFAULT_SESSION_MS;
+    private boolean isHeldDown;
+    private long resumeNanos;
+    private int failures;
+    private long lastFailureNanos;
+    private @Nullable Throwable lastUncaught;
+
+    Supervisor(SimulatedRun run, String name, Role role, SimulatedJvm.Main main) {
+        this.run = run;
+        this.name = name;
+        this.role = role;
+        program = (env, control) -> run.jvm().program(main, new ClientWatch(run, this)).createShard(env, control);
+        if (role == Role.APPLICATION) {
+            machine = run.cluster().startClient(name, program);
+        } else {
+            machine = run.world().node(name);
+            run.cluster().oracle().rate().addUnplanned(machine);
+            machine.start(1, program);
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    Role role() {
+        return role;
+    }
+
+    boolean isRunning() {
+        return machine.running();
+    }
+
+    /** Whether its main method has returned, or it was stopped or killed for good. */
+    boolean hasFinished() {
+        return !isRunning() && (isHeldDown || machine.exitStatus() == 0);
+    }
+
+    int sessionTimeoutMs() {
+        return sessionTimeoutMs;
+    }
+
+    void onSessionTimeout(int timeoutMs) {
+        sessionTimeoutMs = timeoutMs;
+    }
+
+    void note(Kind kind, String text, @Nullable RecordRange records) {
+        run.journal().add(name, role == Role.FEED && kind == Kind.STEP ? Kind.DETAIL : kind, text, records);
+    }
+
+    // ---- faults ----
+
+    void start() {
+        isHeldDown = false;
+        if (!isRunning()) {
+            machine.start(1, program);
+        }
+    }
+
+    void kill() {
+        isHeldDown = true;
+        machine.kill();
+    }
+
+    void beginStop() {
+        isHeldDown = true;
+        resumeIfPaused();
+        machine.stop();
+    }
+
+    void crash(long downNanos) {
+        if (isRunning()) {
+            run.onFault(downNanos);
+            machine.kill();
+            restartIn(downNanos);
+        }
+    }
+
+    private void restartIn(long nanos) {
+        int incarnation = machine.incarnation();
+        run.world().in(nanos, () -> {
+            if (!isHeldDown && machine.incarnation() == incarnation) {
+                start();
+            }
+        });
+    }
+
+    void pause(long nanos) {
+        if (isRunning()) {
+            run.onFault(nanos);
+            resumeNanos = Math.max(machine.paused() ? resumeNanos : 0, run.world().nowNanos() + nanos);
+            machine.pause();
+            run.world().in(nanos, () -> {
+                if (run.world().nowNanos() >= resumeNanos) {
+                    resumeIfPaused();
+                }
+            });
+        }
+    }
+
+    private void resumeIfPaused() {
+        if (machine.paused()) {
+            machine.resume();
+        }
+    }
+
+    void isolate(long nanos) {
+        run.onFault(nanos);
+        run.world().network().partitionFor(List.of(machine), run.cluster().servers().machines(), nanos);
+    }
+
+    /** Runs an action at the next such moment before a deadline. Without an action, the response is lost. */
+    void at(Moment moment, @Nullable Runnable action, long deadlineNanos) {
+        triggers.add(new Trigger(moment, action, deadlineNanos));
+    }
+
+    /** Fires the oldest fault that waits for this moment. Returns whether a response is lost. */
+    boolean onMoment(Moment moment) {
+        for (Trigger trigger : triggers) {
+            if (trigger.moment == moment && run.world().nowNanos() < trigger.deadlineNanos) {
+                triggers.remove(trigger);
+                if (trigger.action != null) {
+                    // This event comes before the one that sends the output of the turn.
+                    run.world().in(0, trigger.action);
+                }
+                return trigger.action == null;
+            }
+        }
+        return false;
+    }
+
+    /** The moment of a scripted fault that has not happened. */
+    Optional<Moment> pendingMoment() {
+        return triggers.stream().filter(each -> each.deadlineNanos == NO_DEADLINE).map(Trigger::moment).findFirst();
+    }
+
+    // ---- failures ----
+
+    /** The test may catch its own assertions, as Awaitility does. */
+    void onAssertion(AssertionError created) {
+        if (role != Role.TEST) {
+            run.fail("An assertion in process " + name + " failed: ", created);
+        }
+    }
+
+    void onUncaught(Throwable thrown) {
+        if (role != Role.APPLICATION || thrown instanceof Error) {
+            run.fail(role == Role.TEST ? "" : "Process " + name + " threw ", thrown);
+        } else {
+            lastUncaught = thrown;
+            note(Kind.TURNING_POINT, "a thread ends with " + thrown, null);
+        }
+    }
+
+    void onExited(String reason) {
+        boolean isExcused = run.hasHadFaultSince(lastFailureNanos);
+        failures = isExcused ? 1 : failures + 1;
+        lastFailureNanos = run.world().nowNanos();
+        if (failures < MAX_FAILURES) {
+            restartIn(RESTART_NANOS);
+        } else {
+            run.fail("Process " + name + " failed " + MAX_FAILURES + " times in a row without a fault: ",
+                    lastUncaught != null ? lastUncaught : new AssertionError(reason));
+        }
+        lastUncaught = null;
+    }
+}
