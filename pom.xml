@@ -28,7 +28,9 @@
     <module>net-real/cli</module>
     <module>sim</module>
     <module>sim/cli</module>
+    <module>sim/jvm</module>
     <module>sim/testkit</module>
+    <module>sim/apps</module>
     <module>specs</module>
   </modules>
 
@@ -45,6 +47,7 @@
     <agrona.version>2.6.0</agrona.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <archunit.version>1.5.0</archunit.version>
+    <asm.version>9.9.1</asm.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
     <checkstyle.version>12.1.0</checkstyle.version>
     <edn.version>0.7.1</edn.version>
@@ -138,6 +141,11 @@
       <dependency>
         <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-sim-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-sim-jvm</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -65,6 +65,11 @@
       </dependency>
       <dependency>
         <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-sim-jvm</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-test</artifactId>
         <version>${project.version}</version>
       </dependency>

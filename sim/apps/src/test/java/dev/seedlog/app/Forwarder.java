@@ -87,7 +87,8 @@ final class Forwarder {
                     producer.beginTransaction();
                     records.forEach(record -> producer.send(output(record)));
                     Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-                    records.partitions().forEach(each -> offsets.put(each, new OffsetAndMetadata(consumer.position(each))));
+                    records.partitions()
+                            .forEach(each -> offsets.put(each, new OffsetAndMetadata(consumer.position(each))));
                     producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
                     producer.commitTransaction();
                 }

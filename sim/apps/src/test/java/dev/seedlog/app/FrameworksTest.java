@@ -57,7 +57,8 @@ class FrameworksTest {
 
     private static String failureOf(DiscoverySelector selector) {
         var listener = new SummaryGeneratingListener();
-        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selector).build(), listener);
+        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selector).build(),
+                listener);
         assertEquals(1, listener.getSummary().getTotalFailureCount());
         return listener.getSummary().getFailures().get(0).getException().getMessage();
     }
@@ -67,7 +68,8 @@ class FrameworksTest {
     void oneCrashRemains(Class<?> test) {
         String report = failureOf(DiscoverySelectors.selectClass(test));
 
-        assertTrue(Pattern.compile("faults:\n +\\d+\\. crash app at \\S+\n  what happened").matcher(report).find(), report);
+        assertTrue(Pattern.compile("faults:\n +\\d+\\. crash app at \\S+\n  what happened").matcher(report).find(),
+                report);
     }
 
     @Test

@@ -54,13 +54,16 @@ class MisuseTest {
 
     @Test
     void aBlockingSocketIsRejected() {
-        assertProcessFails(() -> new Socket("database", 5432).close(), HERE, "opens a blocking socket to database:5432");
+        assertProcessFails(() -> new Socket("database", 5432).close(), HERE,
+                "opens a blocking socket to database:5432");
     }
 
     @Test
     void aClientOfAnotherClusterIsRejected() {
-        assertProcessFails(() -> new KafkaProducer<>(Map.of("bootstrap.servers", "localhost:9092"), new StringSerializer(),
-                new StringSerializer()).partitionsFor("in"), "connects to localhost:9092", "bootstrapServers()");
+        assertProcessFails(
+                () -> new KafkaProducer<>(Map.of("bootstrap.servers", "localhost:9092"), new StringSerializer(),
+                        new StringSerializer()).partitionsFor("in"),
+                "connects to localhost:9092", "bootstrapServers()");
     }
 
     @Test
@@ -186,7 +189,8 @@ class MisuseTest {
         assertFails(SMALL, sim -> sim.broker(7).kill(), "there is no broker 7: the ids are [1]");
         assertFails(SMALL, sim -> sim.process("broker", () -> {}), "the name 'broker' is taken");
         assertFails(SMALL, sim -> SMALL.run(inner -> {}), "A simulation cannot start inside of another one.");
-        withProperty("seedlog.seed", "x", () -> assertEquals("-Dseedlog.seed=x is invalid: write for example 17 or 1..1000",
-                assertThrows(IllegalArgumentException.class, () -> SMALL.run(sim -> {})).getMessage()));
+        withProperty("seedlog.seed", "x",
+                () -> assertEquals("-Dseedlog.seed=x is invalid: write for example 17 or 1..1000",
+                        assertThrows(IllegalArgumentException.class, () -> SMALL.run(sim -> {})).getMessage()));
     }
 }

@@ -42,7 +42,8 @@ class RandomFaultsTest {
     @Test
     @Tag("slow")
     void aFailureIsShrunkAndRepeatsWithItsOptions() {
-        Simulator.Body test = sim -> forward(sim, name -> () -> Forwarder.atLeastOnce(sim, Map.of())).duplicatesNothing();
+        Simulator.Body test =
+                sim -> forward(sim, name -> () -> Forwarder.atLeastOnce(sim, Map.of())).duplicatesNothing();
 
         String report = assertFails(SIMULATOR.seeds(20), test, "has 2 outputs", "INFO Forwarder: forwarded value-");
 

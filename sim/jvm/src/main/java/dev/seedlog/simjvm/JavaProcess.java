@@ -198,7 +198,8 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     @Override
     public void onUncaught(Thread thread, Throwable thrown) {
         if (thrown instanceof OutOfMemoryError) {
-            scheduler.fail("Process " + this + " has run out of memory in " + Frames.caller(thrown.getStackTrace()) + ".");
+            scheduler.fail(
+                    "Process " + this + " has run out of memory in " + Frames.caller(thrown.getStackTrace()) + ".");
         }
         uncaught = thrown + ", at " + Frames.caller(thrown.getStackTrace());
         observer.onUncaught(thrown);

@@ -113,9 +113,10 @@ final class Scheduler {
     }
 
     private boolean abandonIfStuck(SimulatedThread holder, long heldNanos) {
-        String problem = isBlockedByPeer(holder) ? "The " + holder + " needs a monitor inside of the JDK, such as that of "
-                + "computeIfAbsent, under which another thread waits; the simulation cannot switch threads there."
-                : watchdog.stall(holder, heldNanos);
+        String problem = isBlockedByPeer(
+                holder) ? "The " + holder + " needs a monitor inside of the JDK, such as that of "
+                        + "computeIfAbsent, under which another thread waits; the simulation cannot switch threads there."
+                        : watchdog.stall(holder, heldNanos);
         if (problem == null && !holder.isKilled()) {
             problem = watchdog.exceededLimit();
         }
@@ -137,7 +138,8 @@ final class Scheduler {
         return all.stream().filter(each -> each.getThreadId() == holder.thread().getId()
                 && each.getThreadState() == Thread.State.BLOCKED && byId.containsKey(each.getLockOwnerId()))
                 .anyMatch(blocked -> all.stream().anyMatch(owner -> owner.getThreadId() == blocked.getLockOwnerId()
-                        && owner.getThreadState() == Thread.State.WAITING && owner.getStackTrace()[0].getMethodName().equals("park")));
+                        && owner.getThreadState() == Thread.State.WAITING
+                        && owner.getStackTrace()[0].getMethodName().equals("park")));
     }
 
     /** Unwinds the threads of a process that has ended. */
@@ -180,7 +182,8 @@ final class Scheduler {
     Error failHere(String predicate) {
         SimulatedThread self = SimulatedThread.current();
         if (!self.isKilled()) {
-            fail("In process " + self.process() + ", " + Frames.caller(new Throwable().getStackTrace()) + " " + predicate
+            fail("In process " + self.process() + ", " + Frames.caller(new Throwable().getStackTrace()) + " "
+                    + predicate
                     + ".");
         }
         return self.blockUntilKilled();

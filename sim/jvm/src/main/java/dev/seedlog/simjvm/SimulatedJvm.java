@@ -25,7 +25,9 @@ import java.util.function.Supplier;
  */
 public final class SimulatedJvm implements AutoCloseable {
 
-    /** Spring Boot's threads and hooks for the whole JVM would belong to the first process, and its logs are captured. */
+    /**
+     * Spring Boot's threads and hooks for the whole JVM would belong to the first process, and its logs are captured.
+     */
     private static final Map<String, String> PROPERTIES = Map.of(
             "spring.backgroundpreinitializer.ignore", "true",
             "spring.main.register-shutdown-hook", "false",

@@ -108,7 +108,8 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
             throw process.reject("opens a blocking socket to " + peer, "give the application an in-memory fake");
         }
         if (process.machineOf(peer.host()).isEmpty()) {
-            throw process.reject("connects to " + peer, "use the simulation's bootstrapServers(), or an in-memory fake");
+            throw process.reject("connects to " + peer,
+                    "use the simulation's bootstrapServers(), or an in-memory fake");
         }
         connection = process.env().network().connect(peer, this);
         return false;
@@ -171,7 +172,8 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
             joined.put(sources[i].duplicate());
         }
         byte[] bytes = joined.array();
-        isSendQueueFull = bytes.length > 0 && !open.trySend(new Outbound().add(new UnsafeBuffer(bytes), 0, bytes.length));
+        isSendQueueFull =
+                bytes.length > 0 && !open.trySend(new Outbound().add(new UnsafeBuffer(bytes), 0, bytes.length));
         if (isSendQueueFull) {
             return 0;
         }

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedThread implements HookedThread {
 
     /** The things that a thread waits for. An interrupt ends each wait except that for the driver. */
-    enum Wait { NOTHING, UNPARK, TIME, SIGNAL, SOCKETS, DRIVER }
+    enum Wait {
+        NOTHING, UNPARK, TIME, SIGNAL, SOCKETS, DRIVER
+    }
 
     /** A thread that reads the clock this often without blocking is taken to wait for it, as Kafka Streams does. */
     private static final int MAX_CLOCK_READS = 2_000;
@@ -67,7 +69,8 @@ final class SimulatedThread implements HookedThread {
         if (Baton.current() instanceof SimulatedThread current) {
             return current;
         }
-        throw new IllegalStateException("The thread " + Thread.currentThread().getName() + " is not part of a simulation.");
+        throw new IllegalStateException(
+                "The thread " + Thread.currentThread().getName() + " is not part of a simulation.");
     }
 
     @Override

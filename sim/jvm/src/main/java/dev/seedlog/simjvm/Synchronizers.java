@@ -30,7 +30,8 @@ final class Synchronizers {
 
     /** The thread that holds a ReentrantLock, or else gets it next; null for any other blocker. */
     static @Nullable Thread ownerOrNext(@Nullable Object blocker) {
-        if (!(blocker instanceof AbstractQueuedSynchronizer lock) || lock.getClass().getNestHost() != ReentrantLock.class) {
+        if (!(blocker instanceof AbstractQueuedSynchronizer lock)
+                || lock.getClass().getNestHost() != ReentrantLock.class) {
             return null;
         }
         Thread owner = owner(lock);

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WireTap implements IoObserver {
 
-    
     private static final int MAX_DECODED_BYTES = 1 << 22;
 
     private final SimWorld world;

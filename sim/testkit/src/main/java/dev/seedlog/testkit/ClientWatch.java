@@ -62,7 +62,8 @@ final class ClientWatch implements ProcessObserver {
 
     @Override
     public void onLog(Level level, String className, String line) {
-        String origin = (level == Level.WARNING ? "WARN" : level) + " " + className.substring(className.lastIndexOf('.') + 1);
+        String origin =
+                (level == Level.WARNING ? "WARN" : level) + " " + className.substring(className.lastIndexOf('.') + 1);
         process.note(level == Level.ERROR || Frames.isApplication(className) ? Kind.STEP : Kind.DETAIL,
                 className.isEmpty() ? line : origin + ": " + line, null);
     }

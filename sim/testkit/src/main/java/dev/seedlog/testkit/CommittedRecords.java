@@ -56,7 +56,8 @@ final class CommittedRecords implements ReplicaWatch.Observer {
             // The test has allowed the loss of data, and a new leader overwrites these records.
             log.tailMap(record.offset()).clear();
         }
-        log.computeIfAbsent(record.offset(), unseen -> new Stored(copy(partition, record), ReplicaLog.Entry.of(record)));
+        log.computeIfAbsent(record.offset(),
+                unseen -> new Stored(copy(partition, record), ReplicaLog.Entry.of(record)));
     }
 
     private static ConsumerRecord<byte[], byte[]> copy(TopicPartition partition, RecordReader record) {

@@ -144,7 +144,8 @@ final class Exploration {
         if (hasNext()) {
             next = plans.next();
         } else if (!isOfProperty) {
-            System.out.printf(Locale.ROOT, "%s passed: seeds %d, faults %d, %.1f s, %s, hash %016x%s%n", report.testName(),
+            System.out.printf(Locale.ROOT, "%s passed: seeds %d, faults %d, %.1f s, %s, hash %016x%s%n",
+                    report.testName(),
                     seeds, faults, (System.nanoTime() - startNanos) / 1e9, Agent.jdk(), hashSum,
                     SeedOptions.isSingleSeed() ? report.writeLog(reference) : "");
         }

@@ -13,9 +13,8 @@ import net.jqwik.api.ShrinkingDistance;
  *
  * <pre>
  * &#64;Property(tries = 50)
- * void losesNothing(&#64;ForAll(supplier = FaultPlans.class) FaultPlan plan, &#64;ForAll("orders") List&lt;Order&gt; orders) {
- *     Simulator.named("shipping").topics("orders").run(plan, sim -&gt; ...);
- * }
+ * void losesNothing(&#64;ForAll(supplier = FaultPlans.class) FaultPlan plan, &#64;ForAll("orders") List&lt;Order&gt;
+ * orders) {     Simulator.named("shipping").topics("orders").run(plan, sim -&gt; ...); }
  * </pre>
  */
 public final class FaultPlans implements ArbitrarySupplier<FaultPlan> {

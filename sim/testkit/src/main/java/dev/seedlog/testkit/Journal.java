@@ -100,6 +100,7 @@ final class Journal {
         Object[] others = other.entries(isCompared).stream().map(Entry::line).toArray();
         int index = Arrays.mismatch(own, others);
         return index < 0 ? List.of()
-                : Stream.of(own, others).map(lines -> index < lines.length ? lines[index].toString() : " ends").toList();
+                : Stream.of(own, others).map(lines -> index < lines.length ? lines[index].toString() : " ends")
+                        .toList();
     }
 }

@@ -1,8 +1,8 @@
 package dev.seedlog.testkit;
 
 /**
- * A point in the work of a process at which a fault can hit. The process still runs until all of its threads wait, so it
- * may write to a fake database. But no request that it makes from this point on leaves before the fault.
+ * A point in the work of a process at which a fault can hit. The process still runs until all of its threads wait, so
+ * it may write to a fake database. But no request that it makes from this point on leaves before the fault.
  */
 public enum Moment {
     /** {@code KafkaConsumer.poll} returns records. */

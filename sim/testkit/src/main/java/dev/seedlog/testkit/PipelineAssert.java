@@ -14,8 +14,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks of an application that reads one topic and writes another. Each throws an {@link AssertionError} that names the
- * first wrong record, as {@code topic-partition@offset}.
+ * Checks of an application that reads one topic and writes another. Each throws an {@link AssertionError} that names
+ * the first wrong record, as {@code topic-partition@offset}.
  *
  * <pre>{@code
  * sim.awaitConsumed("shipping", "orders");
@@ -78,7 +78,8 @@ public final class PipelineAssert {
         run.await(SimulatedRun.TIMEOUT, () -> {
             List<Match> lost = matches().filter(match -> match.outputs.isEmpty()).toList();
             return lost.isEmpty() ? null : "The input " + lost.get(0).input
-                    + (lost.size() == 1 ? " has" : " and " + (lost.size() - 1) + " more have") + " no output in " + outputTopic;
+                    + (lost.size() == 1 ? " has" : " and " + (lost.size() - 1) + " more have") + " no output in "
+                    + outputTopic;
         });
         return this;
     }
@@ -108,14 +109,15 @@ public final class PipelineAssert {
             }
         });
         if (latest.isEmpty()) {
-            throw new AssertionError("No input of " + inputTopic + " has both a key and an output, so there is no order.");
+            throw new AssertionError(
+                    "No input of " + inputTopic + " has both a key and an output, so there is no order.");
         }
         return this;
     }
 
     /**
-     * Checks that a group never asked to commit an input before an output of it was acknowledged. A crash at that moment
-     * would lose the input, so this finds the bug without the crash. Offsets in transactions are always safe.
+     * Checks that a group never asked to commit an input before an output of it was acknowledged. A crash at that
+     * moment would lose the input, so this finds the bug without the crash. Offsets in transactions are always safe.
      */
     public PipelineAssert commitsAfterOutput(String group) {
         Traffic traffic = run.traffic();
@@ -138,7 +140,8 @@ public final class PipelineAssert {
         for (Identified input : identify(inputTopic, inputId)) {
             Match other = matches.put(input.id, new Match(input, new ArrayList<>()));
             if (other != null) {
-                throw new AssertionError("The inputs " + other.input + " and " + input + " have one id; see matchedBy.");
+                throw new AssertionError(
+                        "The inputs " + other.input + " and " + input + " have one id; see matchedBy.");
             }
         }
         if (matches.isEmpty()) {

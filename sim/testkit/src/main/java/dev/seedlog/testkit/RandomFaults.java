@@ -93,7 +93,9 @@ final class RandomFaults {
         }).toList();
     }
 
-    /** Most of these wait for a moment, because the time between a write and its commit is too short to hit by chance. */
+    /**
+     * Most of these wait for a moment, because the time between a write and its commit is too short to hit by chance.
+     */
     private Drawn ofProcess(Supervisor victim, long durationNanos, RandomSource random) {
         long delayNanos = Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos)));
         long deadlineNanos = run.world().nowNanos() + durationNanos;
@@ -103,7 +105,8 @@ final class RandomFaults {
         if (action != null && random.nextInt(4) == 0) {
             return new Drawn(delayNanos, effect.words + " at " + time, () -> run.world().in(delayNanos, action));
         }
-        List<Moment> moments = action == null ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : List.of(Moment.values());
+        List<Moment> moments =
+                action == null ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : List.of(Moment.values());
         Moment moment = moments.get(random.nextInt(moments.size()));
         return new Drawn(delayNanos, effect.words + " " + moment.words() + ", from " + time,
                 () -> run.world().in(delayNanos, () -> victim.at(moment, action, deadlineNanos)));
@@ -122,7 +125,8 @@ final class RandomFaults {
         List<Effect> effects = List.of(crash, crash, crash,
                 new Effect("pause " + name + " for " + Durations.text(shortNanos), () -> victim.pause(shortNanos)),
                 new Effect("pause " + name + " past its session", () -> victim.pause(pastSession.getAsLong())),
-                new Effect("isolate " + name + " for " + Durations.text(outageNanos), () -> victim.isolate(outageNanos)),
+                new Effect("isolate " + name + " for " + Durations.text(outageNanos),
+                        () -> victim.isolate(outageNanos)),
                 new Effect("isolate " + name + " past its session", () -> victim.isolate(pastSession.getAsLong())),
                 new Effect("lose the response to " + name, null));
         return effects.get(random.nextInt(effects.size()));

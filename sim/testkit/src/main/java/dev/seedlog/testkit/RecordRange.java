@@ -11,7 +11,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 record RecordRange(TopicPartition partition, long first, long last) {
 
     static RecordRange of(ConsumerRecord<?, ?> record) {
-        return new RecordRange(new TopicPartition(record.topic(), record.partition()), record.offset(), record.offset());
+        return new RecordRange(new TopicPartition(record.topic(), record.partition()), record.offset(),
+                record.offset());
     }
 
     /** Joins ascending ranges to one for each partition. */

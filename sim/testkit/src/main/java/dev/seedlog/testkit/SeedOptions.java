@@ -43,7 +43,8 @@ final class SeedOptions {
         String value = System.getProperty(name, defaultValue);
         Matcher matcher = form.matcher(value);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("-D" + name + "=" + value + " is invalid: write for example " + examples);
+            throw new IllegalArgumentException(
+                    "-D" + name + "=" + value + " is invalid: write for example " + examples);
         }
         return matcher;
     }

@@ -37,7 +37,7 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
     private final ClientListener listener;
 
     private SeedlogCluster(RealCluster driver, ClientListener listener) {
-        super(driver);
+        super(driver, DriverAccess.DIRECT);
         this.driver = driver;
         this.listener = listener;
     }

@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process of the application, on a machine of its own. It ends with its last thread that is no daemon. If a thread has
- * thrown an exception by then, or if it exits with a status other than 0, it restarts after a second.
+ * A process of the application, on a machine of its own. It ends with its last thread that is no daemon. If a thread
+ * has thrown an exception by then, or if it exits with a status other than 0, it restarts after a second.
  *
  * <p>A crash runs no {@code finally} block and no shutdown hook. It only releases the locks that the process holds.
  * Objects that the test has created survive it, so they can stand for a database.

@@ -102,7 +102,8 @@ final class SimulatedRun implements DriverAccess {
         boolean isOfApplication = process != null && process.role() == Role.APPLICATION;
         boolean isOfMachine = timed.event() instanceof MachineEvent
                 && (isOfApplication || cluster.servers().named(timed.node()).isPresent());
-        journal.add(timed, isOfMachine || timed.event() instanceof RecordEvent.Assigned ? Kind.TURNING_POINT : Kind.DETAIL);
+        journal.add(timed,
+                isOfMachine || timed.event() instanceof RecordEvent.Assigned ? Kind.TURNING_POINT : Kind.DETAIL);
         if (process != null && isOfApplication && timed.event() instanceof MachineEvent.Exited exited) {
             process.onExited(exited.reason());
         }
@@ -115,16 +116,20 @@ final class SimulatedRun implements DriverAccess {
             while (!isOver.getAsBoolean()) {
                 long leftNanos = Math.max(0, nanosOf(Duration.ofMinutes(maxMinutes)) - world().nowNanos());
                 if (!world().runUntil(() -> isOver.getAsBoolean() || jvm().hasCall(), leftNanos)) {
-                    return new Outcome.Failure("The test has not ended after " + maxMinutes + " minutes of virtual time (-D"
-                            + LIMIT_PROPERTY + ")." + jvm().stacks(), null, false);
+                    return new Outcome.Failure(
+                            "The test has not ended after " + maxMinutes + " minutes of virtual time (-D"
+                                    + LIMIT_PROPERTY + ")." + jvm().stacks(),
+                            null, false);
                 }
                 if (jvm().hasCall()) {
                     jvm().runCall();
                 }
             }
         } catch (SimFailure | EventRate.Exceeded e) {
-            return jvm().failure().map(failure -> new Outcome.Failure(String.valueOf(failure.getMessage()), failure, false))
-                    .orElseGet(() -> new Outcome.Failure("Seedlog itself has failed; please report it: " + e, e, false));
+            return jvm().failure()
+                    .map(failure -> new Outcome.Failure(String.valueOf(failure.getMessage()), failure, false))
+                    .orElseGet(
+                            () -> new Outcome.Failure("Seedlog itself has failed; please report it: " + e, e, false));
         }
         if (thrown != null) {
             return failureOf(thrown);
@@ -162,7 +167,8 @@ final class SimulatedRun implements DriverAccess {
 
     Supervisor start(String name, Role role, SimulatedJvm.Main main) {
         if (!name.matches("\\w[\\w.-]*")) {
-            throw new IllegalArgumentException("'" + name + "' is no name for a process: use letters, digits and hyphens");
+            throw new IllegalArgumentException(
+                    "'" + name + "' is no name for a process: use letters, digits and hyphens");
         }
         if (RESERVED_NAMES.contains(name) || world().nodes().stream().anyMatch(node -> node.name().equals(name))) {
             throw new IllegalArgumentException("the name '" + name + "' is taken: give the process another one");

@@ -26,7 +26,8 @@ final class SimulatedTestExtension implements TestTemplateInvocationContextProvi
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        SimulatedTest test = AnnotationSupport.findAnnotation(context.getTestMethod(), SimulatedTest.class).orElseThrow();
+        SimulatedTest test =
+                AnnotationSupport.findAnnotation(context.getTestMethod(), SimulatedTest.class).orElseThrow();
         Exploration exploration = Exploration.ofSeeds(
                 context.getRequiredTestClass().getSimpleName() + "." + context.getRequiredTestMethod().getName(),
                 ClusterSpec.of(test.brokers(), test.topics(), test.partitions(), test.config()), test.seeds());

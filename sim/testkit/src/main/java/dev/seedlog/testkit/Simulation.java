@@ -17,13 +17,15 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * One run of a {@link SimulatedTest}: a cluster and the processes of an application, in virtual time.
  *
- * <p>The test method is simulated, too. It may use Kafka's clients, {@code Thread.sleep}, futures and random numbers, and
- * they repeat with the seed. One thread runs at a time, until it waits. Time passes only when all threads wait. The run
- * ends with the test method, and needs no cleanup.
+ * <p>The test method is simulated, too. It may use Kafka's clients, {@code Thread.sleep}, futures and random numbers,
+ * and they repeat with the seed. One thread runs at a time, until it waits. Time passes only when all threads wait. The
+ * run ends with the test method, and needs no cleanup.
  */
 public final class Simulation extends DrivenCluster {
 
-    /** The records that the test reads follow the cluster's commits and the markers of transactions within this time. */
+    /**
+     * The records that the test reads follow the cluster's commits and the markers of transactions within this time.
+     */
     private static final Duration SETTLE_TIME = Duration.ofMillis(100);
 
     private final SimulatedRun run;
@@ -94,7 +96,8 @@ public final class Simulation extends DrivenCluster {
         run.run(() -> {
             SimulatedNode node = run.cluster().node(broker.id());
             if (!allowsDataLoss && !run.cluster().oracle().allowsPowerCut(node.server())) {
-                throw new IllegalStateException("a power cut of " + broker + " could lose acknowledged records, because "
+                throw new IllegalStateException("a power cut of " + broker
+                        + " could lose acknowledged records, because "
                         + "no other replica is sure to have them: call allowDataLoss() first if the test means that");
             }
             node.powerCut();
@@ -126,8 +129,8 @@ public final class Simulation extends DrivenCluster {
     }
 
     /**
-     * Waits until all feeds have ended, and a group has committed every record of a topic. No record is delivered to the
-     * group again after that.
+     * Waits until all feeds have ended, and a group has committed every record of a topic. No record is delivered to
+     * the group again after that.
      *
      * @throws AssertionError after ten minutes of virtual time
      */
@@ -141,7 +144,8 @@ public final class Simulation extends DrivenCluster {
             }
             Set<String> groups = records.offsets().keySet();
             return "Group '" + group + "' has not committed "
-                    + (groups.contains(group) ? lag : "any offset" + (groups.isEmpty() ? "" : " (only " + groups + " have)"));
+                    + (groups.contains(group) ? lag
+                            : "any offset" + (groups.isEmpty() ? "" : " (only " + groups + " have)"));
         });
         runFor(SETTLE_TIME);
     }

@@ -23,7 +23,9 @@ final class Supervisor {
     private static final int DEFAULT_SESSION_MS = 45_000;
 
     /** The kinds of processes. Only an application's machine gets network faults, and restarts. */
-    enum Role { APPLICATION, FEED, TEST }
+    enum Role {
+        APPLICATION, FEED, TEST
+    }
 
     /** A fault that waits for a moment. One without an action loses the response. */
     private record Trigger(Moment moment, @Nullable Runnable action, long deadlineNanos) {

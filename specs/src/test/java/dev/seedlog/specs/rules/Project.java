@@ -19,7 +19,8 @@ final class Project {
     static final Path RULES = ROOT.resolve("specs/rules");
 
     /** Modules that keep the rules of the module in whose folder they are. */
-    private static final List<String> NESTED = List.of("core/wire", "net-real/cli", "sim/cli", "sim/testkit");
+    private static final List<String> NESTED =
+            List.of("core/wire", "net-real/cli", "sim/cli", "sim/jvm", "sim/testkit", "sim/apps");
 
     private Project() {
     }

@@ -44,7 +44,8 @@ public final class Agent {
             Transformer.install(jvm);
         } catch (IOException | ReflectiveOperationException | UnmodifiableClassException | RuntimeException
                 | LinkageError e) {
-            problem = "The simulation does not support " + jdk() + " (" + e + "); run it on a current OpenJDK 17 or 25.";
+            problem =
+                    "The simulation does not support " + jdk() + " (" + e + "); run it on a current OpenJDK 17 or 25.";
         }
     }
 

@@ -53,7 +53,8 @@ final class Transformer implements ClassFileTransformer {
     }
 
     @Override
-    public byte @Nullable [] transform(@Nullable ClassLoader loader, @Nullable String name, @Nullable Class<?> redefined,
+    public byte @Nullable [] transform(@Nullable ClassLoader loader, @Nullable String name,
+            @Nullable Class<?> redefined,
             ProtectionDomain domain, byte[] bytes) {
         if (name == null || !isRewritten(name, loader)) {
             return null;

@@ -20,7 +20,9 @@ final class UnwindRewriter extends MethodVisitor {
             Set.of("unlock", "unlockRead", "unlockWrite", "readLock", "writeLock", "fullyUnlock");
 
     /** The marks in {@link Label#info}. Labels have identity hashes, which are all equal in this JVM. */
-    private enum LabelState { HANDLER_AHEAD, PASSED }
+    private enum LabelState {
+        HANDLER_AHEAD, PASSED
+    }
 
     private final boolean checksLoops;
     private boolean isCheckDue;

@@ -50,7 +50,8 @@ public final class LogHooks {
                 .insertArguments(hook, 0, Level.valueOf(level), caller.lookupClass().getName(), messageIndex)
                 .asCollector(Object[].class, type.parameterCount()).asType(type);
         MethodHandle isHeld = lookup.findStatic(Baton.class, "isHeld", MethodType.methodType(boolean.class));
-        return new ConstantCallSite(MethodHandles.guardWithTest(isHeld, simulated, original.asFixedArity().asType(type)));
+        return new ConstantCallSite(
+                MethodHandles.guardWithTest(isHeld, simulated, original.asFixedArity().asType(type)));
     }
 
     private static boolean isLogged(Level level, String className, int messageIndex, Object[] call) {
