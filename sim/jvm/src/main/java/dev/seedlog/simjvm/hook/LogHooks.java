@@ -1,7 +1,5 @@
 package dev.seedlog.simjvm.hook;
 
-import static dev.seedlog.sim.driver.ClusterDriver.simulated;
-
 import dev.seedlog.simjvm.hook.Hook.At;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
