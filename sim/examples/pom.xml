@@ -13,6 +13,9 @@
     <seedlog.version>0.1.0-SNAPSHOT</seedlog.version>
     <kafka.version>4.3.1</kafka.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <seedlog.options>"-javaagent:${settings.localRepository}/dev/seedlog/seedlog-test/${seedlog.version}/seedlog-test-${seedlog.version}.jar" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</seedlog.options>
+    <!-- Short runs are faster with only the first JIT compiler. -->
+    <speed.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</speed.options>
   </properties>
 
   <dependencyManagement>
@@ -68,6 +71,26 @@
         <configuration>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
+        <executions>
+          <execution>
+            <!-- The embedded cluster needs no JVM option. -->
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>simulated</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>simulated</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>simulated</groups>
+              <argLine>${seedlog.options} ${speed.options}</argLine>
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
