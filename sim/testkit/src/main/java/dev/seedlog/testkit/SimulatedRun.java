@@ -25,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /**
  * One run of a test. The caller's thread drives the world. The test's body is a simulated process itself, so it can use
