@@ -4,6 +4,7 @@ import static dev.seedlog.app.FailingRuns.SMALL;
 import static dev.seedlog.app.FailingRuns.assertFails;
 import static dev.seedlog.app.FailingRuns.assertProcessFails;
 import static dev.seedlog.app.FailingRuns.withProperty;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,10 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
@@ -76,6 +79,19 @@ class MisuseTest {
     @Test
     void aStaticPoolIsRejected() {
         assertProcessFails(() -> STATIC_POOL.execute(() -> {}), HERE, "uses a static thread pool");
+    }
+
+    @Test
+    void aThreadFromBeforeTheTestGetsNoWork() throws InterruptedException {
+        BlockingQueue<String> queue = new LinkedBlockingQueue<>();
+        Thread outsider = new Thread(() -> assertDoesNotThrow(queue::take), "outsider");
+        outsider.start();
+        while (outsider.getState() != Thread.State.WAITING) {
+            Thread.yield();
+        }
+
+        assertProcessFails(() -> queue.add("work"), HERE, "hands work to the thread 'outsider'");
+        outsider.join();
     }
 
     @Test

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.helpers.FormattingTuple;
@@ -235,6 +237,16 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         if (pools.lastIndexOf(pool) < 0) {
             throw reject("uses a static thread pool, or that of another process",
                     "create the pool in the process, so that a crash ends it");
+        }
+    }
+
+    /** A thread that has only waited for a lock, or that belongs to a build tool, does not work for the application. */
+    @Override
+    public void onOutsiderWoken(Thread outsider) {
+        Object blocker = LockSupport.getBlocker(outsider);
+        if (blocker instanceof Condition && !Frames.lines(outsider.getStackTrace()).isEmpty()) {
+            throw reject("hands work to the thread '" + outsider.getName() + "'",
+                    "start that thread in the process, not in a static initializer or before the test");
         }
     }
 

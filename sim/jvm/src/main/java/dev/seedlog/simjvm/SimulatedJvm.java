@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +35,7 @@ public final class SimulatedJvm implements AutoCloseable {
             "spring.main.banner-mode", "off",
             "org.springframework.boot.logging.LoggingSystem", "none");
     private static final Semaphore ONE_RUN = new Semaphore(1, true);
+    private static final AtomicBoolean HAS_WAITED = new AtomicBoolean();
 
     private final SimWorld world;
     private final Scheduler scheduler = new Scheduler();
@@ -64,6 +66,9 @@ public final class SimulatedJvm implements AutoCloseable {
             throw new IllegalStateException("A simulation cannot start inside of another one.");
         }
         SimulatedJvm jvm = new SimulatedJvm(world);
+        if (ONE_RUN.availablePermits() == 0 && !HAS_WAITED.getAndSet(true)) {
+            System.err.println("The simulations of one JVM take turns; fork more JVMs to run them in parallel.");
+        }
         ONE_RUN.acquireUninterruptibly();
         jvm.begin();
         return jvm;

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaWatch implements LogObserver {
 
     /** Changes of a replica within this time are compared together. */
-    private static final long BATCH_NANOS = 1_000_000;
+    public static final long BATCH_NANOS = 1_000_000;
     private static final Set<String> COORDINATOR_TOPICS =
             Set.of(InternalTopics.CONSUMER_OFFSETS, InternalTopics.TRANSACTION_STATE);
 

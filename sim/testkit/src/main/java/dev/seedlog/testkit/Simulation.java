@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.oracle.ReplicaWatch;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.time.Duration;
 import java.util.List;
@@ -162,7 +163,7 @@ public final class Simulation extends DrivenCluster {
 
     /**
      * All records that were ever committed to a topic, by partition and offset, as UTF-8 strings. Those of aborted and
-     * open transactions are left out. This takes no time, and works during any fault.
+     * open transactions are left out. This takes a millisecond, and works during any fault.
      */
     public List<ConsumerRecord<String, String>> records(String topic) {
         return records(topic, new StringDeserializer(), new StringDeserializer());
@@ -170,6 +171,8 @@ public final class Simulation extends DrivenCluster {
 
     /** The {@linkplain #records(String) records} of a topic with other types of keys and values. */
     public <K, V> List<ConsumerRecord<K, V>> records(String topic, Deserializer<K> keys, Deserializer<V> values) {
+        // A record that has just been acknowledged must be among them.
+        run.sleep(ReplicaWatch.BATCH_NANOS);
         return run.journal().records().of(topic).stream().map(raw -> CommittedRecords.deserialize(raw, keys, values))
                 .toList();
     }

@@ -38,6 +38,9 @@ public interface HookedProcess {
 
     void onPoolUsed(Object pool);
 
+    /** The process unparks a thread that is not simulated. */
+    void onOutsiderWoken(Thread outsider);
+
     /** A KafkaConsumer returns these ConsumerRecords. */
     void onPoll(Object records);
 

@@ -132,7 +132,13 @@ public final class ThreadHooks {
         HookedThread self = Baton.current();
         HookedThread target = self != null && thread instanceof Thread other ? self.find(other) : null;
         if (target == null) {
-            NativeThreads.unpark(thread);
+            try {
+                if (Baton.isScheduled() && thread instanceof Thread outsider) {
+                    Baton.require().process().onOutsiderWoken(outsider);
+                }
+            } finally {
+                NativeThreads.unpark(thread);
+            }
         } else {
             target.unpark();
         }
