@@ -42,12 +42,17 @@ record Feed(SimulatedRun run, List<ProducerRecord<byte[], byte[]>> records, long
     void produce() throws ExecutionException, InterruptedException {
         Map<String, Object> config = Map.of("bootstrap.servers", run.cluster().bootstrapServers(), "client.id", "feed",
                 "linger.ms", 0, "max.in.flight.requests.per.connection", 1, "request.timeout.ms", REQUEST_TIMEOUT_MS,
-                "delivery.timeout.ms", Integer.MAX_VALUE, "max.block.ms", Integer.MAX_VALUE, "metric.reporters", "");
+                "delivery.timeout.ms", Integer.MAX_VALUE, "max.block.ms", Integer.MAX_VALUE, "metric.reporters", "",
+                "enable.metrics.push", false);
         List<Future<?>> results = new ArrayList<>();
         // The end of the process closes the producer. A finally block of the kit would also run after the test.
         var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
         for (ProducerRecord<byte[], byte[]> record : records) {
-            results.add(producer.send(record));
+            // The producer would put a small test's records without keys into one partition.
+            results.add(producer.send(record.key() != null || record.partition() != null ? record
+                    : new ProducerRecord<>(record.topic(),
+                            results.size() % producer.partitionsFor(record.topic()).size(),
+                            record.timestamp(), null, record.value(), record.headers())));
             run.sleep(gapNanos);
         }
         for (Future<?> result : results) {

@@ -60,6 +60,8 @@ final class SimulatedRun implements DriverAccess {
         this.plan = plan;
         this.recording = recording;
         SimulatedCluster.Builder builder = ClusterDriver.simulated(plan.seed());
+        // No client sees the empty records of an idle controller, and they are dear.
+        builder.config("metadata.max.idle.interval.ms", "0");
         spec.applyTo(builder);
         cluster = builder.build();
         journal = new Journal(cluster::nowNanos, new CommittedRecords(cluster::metadata), recording);
@@ -142,7 +144,9 @@ final class SimulatedRun implements DriverAccess {
         if (cause.getClass().getName().equals("org.opentest4j.TestAbortedException")) {
             return null;
         }
-        String reason = cause instanceof AssertionError && cause.getMessage() != null ? cause.getMessage().strip()
+        // AssertJ prints each element of a list on a line of its own.
+        String reason = cause instanceof AssertionError && cause.getMessage() != null
+                ? cause.getMessage().strip().replaceAll(",\\R +", ", ")
                 : cause.toString();
         String ofCluster = cluster.oracle().violations().stream().findFirst()
                 .map(violation -> "\n  The cluster itself has broken a guarantee: " + violation.what()).orElse("");

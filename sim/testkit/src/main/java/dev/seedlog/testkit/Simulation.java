@@ -57,7 +57,7 @@ public final class Simulation extends DrivenCluster {
 
     /**
      * Produces input in the background, at an even pace. Each record is written exactly once and in order, in spite of
-     * all faults.
+     * all faults. Records without a key or a partition go to the partitions in turn.
      *
      * @param record makes the records 0 to {@code count - 1}, with strings or byte arrays as keys and values
      */

@@ -18,7 +18,7 @@ class GuideExamplesTest {
     private static final Pattern JAVA_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
-    @ValueSource(strings = "specs/guides/embedded.md")
+    @ValueSource(strings = {"README.md", "specs/guides/embedded.md", "specs/guides/test.md"})
     void eachBlockIsInAnExample(String guide) throws IOException {
         StringBuilder sources = new StringBuilder();
         try (Stream<Path> files = Files.walk(Path.of("../examples/src"))) {
