@@ -56,7 +56,9 @@ final class ClassRewriter extends ClassVisitor {
 
     @Override
     public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
-        if ((access & Opcodes.ACC_STATIC) != 0 && RESET_TYPES.contains(descriptor)) {
+        // Kafka's producers size their batches by the ratios that all earlier producers of the JVM have seen.
+        boolean isEstimate = className.endsWith("/CompressionRatioEstimator") && name.equals("COMPRESSION_RATIO");
+        if ((access & Opcodes.ACC_STATIC) != 0 && (RESET_TYPES.contains(descriptor) || isEstimate)) {
             resetFields.put(name, descriptor);
         }
         return super.visitField(access, name, descriptor, signature, value);

@@ -1,5 +1,6 @@
 package dev.seedlog.simjvm.hook;
 
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -37,7 +38,7 @@ public final class StaticFields {
         }
     }
 
-    /** Called with the values of counters and generators when their initializer returns. */
+    /** Called with the values of counters, estimates and generators when their initializer returns. */
     public static void register(@Nullable Object value, String fieldName) {
         if (value instanceof AtomicInteger counter) {
             int initial = counter.get();
@@ -45,6 +46,8 @@ public final class StaticFields {
         } else if (value instanceof AtomicLong counter) {
             long initial = counter.get();
             RESETS.add(seed -> counter.set(initial));
+        } else if (value instanceof Map<?, ?> estimates) {
+            RESETS.add(seed -> estimates.clear());
         } else if (value instanceof Random random && value.getClass() == Random.class) {
             LongConsumer reset = seed -> random.setSeed(new SplittableRandom(seed + fieldName.hashCode()).nextLong());
             RESETS.add(reset);
