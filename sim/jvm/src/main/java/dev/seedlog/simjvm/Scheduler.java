@@ -113,10 +113,10 @@ final class Scheduler {
     }
 
     private boolean abandonIfStuck(SimulatedThread holder, long heldNanos) {
-        String problem = isBlockedByPeer(
-                holder) ? "The " + holder + " needs a monitor inside of the JDK, such as that of "
-                        + "computeIfAbsent, under which another thread waits; the simulation cannot switch threads there."
-                        : watchdog.stall(holder, heldNanos);
+        String problem = isBlockedByPeer(holder)
+                ? "The " + holder + " needs a monitor inside of the JDK, such as that of computeIfAbsent, under which "
+                        + "another thread waits; the simulation cannot switch threads there."
+                : watchdog.stall(holder, heldNanos);
         if (problem == null && !holder.isKilled()) {
             problem = watchdog.exceededLimit();
         }
