@@ -1,0 +1,33 @@
+package example;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Creates Kafka's clients for strings, with the settings that the examples share. */
+public final class Clients {
+
+    private Clients() {
+    }
+
+    /** A consumer that has subscribed to a topic. Its short session lets the group replace it soon after a crash. */
+    public static KafkaConsumer<String, String> consumer(String servers, String topic, Map<String, ?> settings) {
+        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", servers, "auto.offset.reset", "earliest",
+                "isolation.level", "read_committed", "session.timeout.ms", 6_000, "heartbeat.interval.ms", 2_000));
+        config.putAll(settings);
+        var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        consumer.subscribe(List.of(topic));
+        return consumer;
+    }
+
+    /** A producer. By Kafka's defaults, it is idempotent and waits for all in-sync replicas. */
+    public static KafkaProducer<String, String> producer(String servers, Map<String, ?> settings) {
+        Map<String, Object> config = new HashMap<>(settings);
+        config.put("bootstrap.servers", servers);
+        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+    }
+}

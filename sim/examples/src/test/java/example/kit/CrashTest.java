@@ -1,0 +1,43 @@
+package example.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.seedlog.testkit.SimulatedTest;
+import dev.seedlog.testkit.Simulation;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
+
+/** A crash releases locks and runs no other finally block, also when JaCoCo has put its probes into these blocks. */
+@Tag("kit")
+class CrashTest {
+
+    private final Object monitor = new Object();
+    private final Lock lock = new ReentrantLock();
+    private int entries;
+    private int exits;
+
+    @SimulatedTest(seeds = 1, brokers = 1)
+    void theRestartedProcessGetsAllLocks(Simulation sim) {
+        var app = sim.process("app", this::holdLocks);
+        sim.awaitUntil(() -> entries == 1);
+
+        app.crash();
+
+        sim.awaitUntil(() -> entries == 2);
+        assertThat(exits).isZero();
+    }
+
+    private synchronized void holdLocks() throws InterruptedException {
+        synchronized (monitor) {
+            lock.lock();
+            try {
+                entries++;
+                Thread.sleep(Long.MAX_VALUE);
+            } finally {
+                lock.unlock();
+                exits++;
+            }
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package example.streams;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.seedlog.testkit.SimulatedTest;
+import dev.seedlog.testkit.Simulation;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.LongDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers;
+import org.junit.jupiter.api.Tag;
+
+/** With Kafka Streams' default guarantee, a restored count includes records that are then processed again. */
+class ViewCounterTest {
+
+    @SimulatedTest(seeds = 10, topics = {"views", "view-counts"})
+    void fixed(Simulation sim) {
+        everyViewCountsOnce(sim, StreamsConfig.EXACTLY_ONCE_V2);
+    }
+
+    @Tag("faulty")
+    @SimulatedTest(topics = {"views", "view-counts"})
+    void faulty(Simulation sim) {
+        everyViewCountsOnce(sim, StreamsConfig.AT_LEAST_ONCE);
+    }
+
+    private void everyViewCountsOnce(Simulation sim, String guarantee) {
+        // The simulation has no files, so stores in memory replace RocksDB.
+        var settings = Map.of("bootstrap.servers", sim.bootstrapServers(), "processing.guarantee", guarantee,
+                "dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class, "session.timeout.ms", 6_000);
+        var first = sim.process("counter-1", () -> ViewCounter.start(settings));
+        var second = sim.process("counter-2", () -> ViewCounter.start(settings));
+        sim.feed(30, ofSeconds(10), i -> new ProducerRecord<>("views", "page-" + i % 6, "view-" + i));
+
+        sim.injectFaults(ofSeconds(10), first, second);
+        sim.awaitConsumed("counter", "views");
+
+        Map<String, Long> counts = new TreeMap<>();
+        sim.records("view-counts", new StringDeserializer(), new LongDeserializer())
+                .forEach(update -> counts.put(update.key(), update.value()));
+        assertThat(counts).hasSize(6);
+        counts.forEach((page, count) -> assertThat(count).as("views of " + page).isEqualTo(5));
+    }
+}
