@@ -1,10 +1,10 @@
 package dev.seedlog.simjvm.agent;
 
-import dev.seedlog.simjvm.hook.Baton;
 import dev.seedlog.simjvm.hook.EscapeHooks;
 import dev.seedlog.simjvm.hook.Hook;
 import dev.seedlog.simjvm.hook.Hook.At;
 import dev.seedlog.simjvm.hook.LogHooks;
+import dev.seedlog.simjvm.hook.MethodTypeHooks;
 import dev.seedlog.simjvm.hook.ProcessHooks;
 import dev.seedlog.simjvm.hook.ThreadHooks;
 import dev.seedlog.simjvm.hook.ValueHooks;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** The methods with a {@link Hook} annotation, by the members that they name. */
 final class HookTable {
 
-    private static final List<Class<?>> HOOK_CLASSES =
-            List.of(ThreadHooks.class, ValueHooks.class, ProcessHooks.class, EscapeHooks.class, LogHooks.class);
+    private static final List<Class<?>> HOOK_CLASSES = List.of(ThreadHooks.class, ValueHooks.class, ProcessHooks.class,
+            EscapeHooks.class, LogHooks.class, MethodTypeHooks.class);
 
     /** The hook of one member. */
     record Entry(String member, At at, StaticCall hook, StaticCall guard) {
@@ -38,7 +38,7 @@ final class HookTable {
             Hook hook = method.getAnnotation(Hook.class);
             if (hook != null && hook.since() <= Runtime.version().feature()) {
                 for (String member : hook.of()) {
-                    add(new Entry(member, hook.at(), StaticCall.of(method), StaticCall.of(Baton.class, hook.when())));
+                    add(new Entry(member, hook.at(), StaticCall.of(method), StaticCall.of(hook.in(), hook.when())));
                 }
             }
         });

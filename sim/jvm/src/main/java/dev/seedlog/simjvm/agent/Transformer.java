@@ -1,6 +1,7 @@
 package dev.seedlog.simjvm.agent;
 
 import dev.seedlog.simjvm.hook.LogHooks;
+import dev.seedlog.simjvm.hook.MethodTypeHooks;
 import dev.seedlog.simjvm.hook.NativeThreads;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
@@ -46,6 +47,7 @@ final class Transformer implements ClassFileTransformer {
                 .filter(type -> type.getClassLoader() == null && jvm.isModifiableClass(type))
                 .filter(type -> transformer.isRewritten(Type.getInternalName(type), null)).toArray(Class<?>[]::new));
         transformer.hooks.requireApplied();
+        MethodTypeHooks.enable(jvm.getAllLoadedClasses());
     }
 
     private boolean isRewritten(String name, @Nullable ClassLoader loader) {

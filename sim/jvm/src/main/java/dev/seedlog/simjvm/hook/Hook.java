@@ -31,8 +31,11 @@ public @interface Hook {
     /** The members, such as {@code java/lang/Thread.exit()V}. A name without a descriptor means all overloads. */
     String[] of();
 
-    /** The guard of a replaced body: a method of {@link Baton}. */
+    /** The guard of a replaced body: the name of a static method. */
     String when() default "isHeld";
+
+    /** The class of the guard. */
+    Class<?> in() default Baton.class;
 
     /** The first Java release that has the members. */
     int since() default 17;
