@@ -5,7 +5,6 @@ import dev.seedlog.testkit.Journal.Entry;
 import dev.seedlog.testkit.Journal.Kind;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,41 +24,71 @@ final class Highlights {
     /** A word with a digit, such as {@code order-17} or {@code orders-0@8}. */
     private static final Pattern ID = Pattern.compile("(?=[\\w.@-]*\\d)\\w([\\w.@-]*\\w)?");
     private static final Pattern NUMBER = Pattern.compile("[\\d.]+");
+    /** JUnit and AssertJ write this between the sides of a comparison. */
+    private static final String BUT_WAS = " but was:";
     private static final int MAX_IDS = 20;
     private static final int MAX_FOCUSED = 14;
     private static final int MAX_TURNING_POINTS = 20;
     private static final int MAX_CONTEXT = 9;
     private static final int STEPS_BEFORE = 3;
 
+    /** A word of the failure, with the records that have it as their position, or in their key or value. */
+    private record Clue(String id, List<RecordRange> records) {
+
+        boolean isPosition() {
+            return id.contains("@");
+        }
+
+        boolean isIn(Entry entry) {
+            return entry.records() != null ? records.stream().anyMatch(entry.records()::contains)
+                    : entry.kind() == Kind.STEP && ids(entry.text().get()).anyMatch(id::equals);
+        }
+
+        /** For example {@code [order-8 at 4]}, with the offsets of its records in a range; empty without any. */
+        String label(RecordRange range) {
+            String offsets = records.stream().filter(range::contains).map(record -> String.valueOf(record.first()))
+                    .collect(Collectors.joining(", "));
+            return isPosition() || offsets.isEmpty() ? "" : " [" + id + " at " + offsets + "]";
+        }
+    }
+
     private final List<Entry> entries;
+    private final List<Clue> clues;
     /** The indexes of the entries about the record that the failure names. */
     private final List<Integer> focused;
 
     Highlights(Journal journal, String failure) {
         entries = journal.entries(kind -> kind.compareTo(Kind.STEP) >= 0);
         // An assertion on a collection lists all elements on a long line, and the wrong ones on a short one.
-        focused = failure.lines().sorted(Comparator.comparingInt(String::length))
-                .map(line -> about(ids(line).limit(MAX_IDS).toList(), journal.records()))
-                .filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
+        clues = failure.replaceAll("\\R(?=" + BUT_WAS + ")", "").lines().sorted(Comparator.comparingInt(String::length))
+                .map(line -> cluesIn(line, journal.records())).filter(found -> !found.isEmpty()).findFirst()
+                .orElse(List.of());
+        focused = aroundFirstFault(indexes(entry -> clues.stream().anyMatch(clue -> clue.isIn(entry))));
     }
 
     private static Stream<String> ids(String text) {
         return ID.matcher(text).results().map(MatchResult::group).filter(id -> !NUMBER.matcher(id).matches());
     }
 
-    /** The entries about all positions among these words, and about the first other word that any entry has. */
-    private List<Integer> about(List<String> ids, CommittedRecords records) {
-        Map<Boolean, List<String>> isPosition = ids.stream().collect(Collectors.partitioningBy(id -> id.contains("@")));
-        return Stream.concat(isPosition.getOrDefault(true, List.of()).stream().map(id -> about(id, records)),
-                isPosition.getOrDefault(false, List.of()).stream().map(id -> about(id, records))
-                        .filter(found -> !found.isEmpty() && found.size() <= MAX_FOCUSED).limit(1))
-                .flatMap(List::stream).distinct().sorted().limit(MAX_FOCUSED).toList();
+    /** All positions of a line, and its first other word or both sides of a comparison. Rare words are preferred. */
+    private List<Clue> cluesIn(String line, CommittedRecords records) {
+        List<Clue> all = ids(line).distinct().limit(MAX_IDS)
+                .map(id -> new Clue(id, records.find(text -> text.contains(id) && ids(text).anyMatch(id::equals))))
+                .filter(clue -> entries.stream().anyMatch(clue::isIn)).toList();
+        List<Clue> rare = all.stream().filter(clue -> indexes(clue::isIn).size() <= MAX_FOCUSED).toList();
+        Stream<Clue> words = (rare.isEmpty() ? all : rare).stream().filter(clue -> !clue.isPosition());
+        return Stream.concat(all.stream().filter(Clue::isPosition), words.limit(line.contains(BUT_WAS) ? 2 : 1))
+                .toList();
     }
 
-    private List<Integer> about(String id, CommittedRecords records) {
-        List<RecordRange> named = records.find(text -> text.contains(id) && ids(text).anyMatch(id::equals));
-        return indexes(entry -> entry.records() != null ? named.stream().anyMatch(entry.records()::contains)
-                : entry.kind() == Kind.STEP && ids(entry.text().get()).anyMatch(id::equals));
+    /** Shortens the history of a key to the part around the first fault of a process that has handled it. */
+    private List<Integer> aroundFirstFault(List<Integer> history) {
+        Set<String> handlers = history.stream().map(index -> entries.get(index).source()).collect(Collectors.toSet());
+        int fault = indexes(entry -> entry.kind() == Kind.TURNING_POINT && handlers.contains(entry.source())).stream()
+                .findFirst().orElse(0);
+        long earlier = history.stream().filter(index -> index < fault).count();
+        long skipped = Math.min(earlier - MAX_FOCUSED / 2, history.size() - MAX_FOCUSED);
+        return history.stream().skip(Math.max(0, skipped)).limit(MAX_FOCUSED).toList();
     }
 
     /** The time at which the record that the failure names was first touched. */
@@ -76,7 +105,14 @@ final class Highlights {
         if (focused.isEmpty()) {
             chosen.addAll(nearest(indexes(entry -> true).stream(), 2 * STEPS_BEFORE));
         }
-        return chosen.stream().map(index -> entries.get(index).line()).toList();
+        return chosen.stream().map(index -> labeled(entries.get(index))).toList();
+    }
+
+    private Line labeled(Entry entry) {
+        RecordRange range = entry.records();
+        String labels =
+                range == null ? "" : clues.stream().map(clue -> clue.label(range)).collect(Collectors.joining());
+        return new Line(entry.nanos(), entry.source(), entry.text().get() + labels, 1);
     }
 
     /** The steps of the same process since its previous turning point, the latest first. */
