@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the test kit, and runs the tests of sim/examples against its jars. Seedlog is not installed.
 #
-#   ci/examples.sh                                   all examples
+#   ci/examples.sh                                   all examples but the faulty ones
 #   ci/examples.sh --no-build -Dtest=FailoverTest    with the jars of the last build; other arguments go to Maven
 set -euo pipefail
 cd "$(dirname "$0")/.."

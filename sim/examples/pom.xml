@@ -16,6 +16,9 @@
     <seedlog.options>"-javaagent:${settings.localRepository}/dev/seedlog/seedlog-test/${seedlog.version}/seedlog-test-${seedlog.version}.jar" -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</seedlog.options>
     <!-- Short runs are faster with only the first JIT compiler. -->
     <speed.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</speed.options>
+    <!-- The simulated tests to run. Those with the tag "faulty" fail, and those with "kit" test Seedlog. -->
+    <tags>simulated &amp; !faulty &amp; !kit</tags>
+    <skipEmbedded>false</skipEmbedded>
   </properties>
 
   <dependencyManagement>
@@ -77,6 +80,7 @@
             <id>default-test</id>
             <configuration>
               <excludedGroups>simulated</excludedGroups>
+              <skip>${skipEmbedded}</skip>
             </configuration>
           </execution>
           <execution>
@@ -85,7 +89,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>simulated</groups>
+              <groups>${tags}</groups>
               <argLine>${seedlog.options} ${speed.options}</argLine>
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
             </configuration>
@@ -94,4 +98,56 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- JaCoCo puts its own agent in front of the property argLine. The report is in target/site/jacoco. -->
+      <id>coverage</id>
+      <properties>
+        <argLine>${seedlog.options} ${speed.options}</argLine>
+        <skipEmbedded>true</skipEmbedded>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>simulated</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>with-coverage</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>${tags}</groups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
