@@ -75,6 +75,7 @@
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->
     <!-- Test JVMs end before the second compiler pays off: without it they take half of the CPU time. -->
     <test.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=480m</test.jvm.flags>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The number of test JVMs at a time. -->
     <forkCount>2</forkCount>
     <!-- ci/slow-tests.sh runs the tests with this tag. -->
@@ -309,7 +310,6 @@
           <configuration>
             <argLine>${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
         <plugin>

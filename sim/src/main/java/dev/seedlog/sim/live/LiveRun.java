@@ -18,6 +18,7 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.draw.TransactionDraw;
 import dev.seedlog.sim.draw.WorkloadDraw;
 import dev.seedlog.sim.workload.ClientPrograms;
+import dev.seedlog.sim.workload.Substitutes;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
@@ -161,7 +162,7 @@ public final class LiveRun implements NodeProgram {
             if (plan.replicas > 1) {
                 workload.withStaleReads();
             }
-            this.programs = new ClientPrograms(workload, CALM_CLIENT);
+            this.programs = new ClientPrograms(workload, CALM_CLIENT, Substitutes.NONE);
         }
 
         @Override

@@ -14,6 +14,7 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.workload.ClientPrograms;
+import dev.seedlog.sim.workload.Substitutes;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.Recorder;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public final class SeedRun {
         Workload workload = workloadOf(plan, cluster.servers(), recorder);
         try {
             options.observer().onStart(cluster);
-            SeedResult result = cluster.resultOf(() -> drive(plan, cluster, workload));
+            SeedResult result = cluster.resultOf(() -> drive(plan, cluster, workload, options.substitutes()));
             requireNonNull(options.history()).accept(recorder.ops());
             RunTotals sums = new RunTotals(result.totals().add(totals));
             sums.addClients(recorder.counts());
@@ -89,8 +90,8 @@ public final class SeedRun {
         return plan.topology().isSole() ? workload : workload.withStaleReads();
     }
 
-    private static void drive(Plan plan, SimulatedCluster cluster, Workload workload) {
-        ClientPrograms programs = new ClientPrograms(workload, CALM_CLIENT);
+    private static void drive(Plan plan, SimulatedCluster cluster, Workload workload, Substitutes substitutes) {
+        ClientPrograms programs = new ClientPrograms(workload, CALM_CLIENT, substitutes);
         // Batches with acks=0 and earlier attempts of retried ones may still be in flight at the end.
         cluster.oracle().judgeClients(programs, plan.topology().replicas() > 1 ? REPLICAS_SETTLE_NANOS : SETTLE_NANOS);
         cluster.launch();

@@ -6,6 +6,7 @@ import dev.seedlog.env.NodeProgram;
 import dev.seedlog.sim.workload.admin.AdminProgram;
 import dev.seedlog.sim.workload.admin.SetupProgram;
 import dev.seedlog.sim.workload.client.ClusterWork;
+import dev.seedlog.sim.workload.client.ReadingProgram;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.group.MemberProgram;
 import dev.seedlog.sim.workload.operator.ClusterProgram;
@@ -13,6 +14,7 @@ import dev.seedlog.sim.workload.partition.AuditorProgram;
 import dev.seedlog.sim.workload.partition.ConsumerProgram;
 import dev.seedlog.sim.workload.partition.ProducerProgram;
 import dev.seedlog.sim.workload.plan.AdminPlan;
+import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
@@ -28,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The client programs of a workload, for the simulator and for real clusters. */
@@ -38,7 +41,7 @@ public final class ClientPrograms implements Clients {
     private final Map<String, NodeProgram> all = new LinkedHashMap<>();
     private final List<ProducerProgram> producers = new ArrayList<>();
     private final List<ConsumerProgram> consumers = new ArrayList<>();
-    private final List<MemberProgram> members = new ArrayList<>();
+    private final List<Substitutes.Program> substituted = new ArrayList<>();
     private final List<AdminProgram> admins = new ArrayList<>();
     private final List<ClusterProgram> operators = new ArrayList<>();
     private final List<TransactionProgram> transactions = new ArrayList<>();
@@ -51,11 +54,17 @@ public final class ClientPrograms implements Clients {
      *
      * @param calm the client settings of the setup and the auditors
      */
-    public ClientPrograms(Workload workload, ClientSettings calm) {
+    public ClientPrograms(Workload workload, ClientSettings calm, Substitutes substitutes) {
         this.workload = workload;
         this.calm = calm;
         all.put(SetupProgram.NAME, new SetupProgram(workload, calm));
-        WorkloadPlan plan = workload.plan();
+        for (ClientPlan each : workload.plan().clients()) {
+            Substitutes.Program substitute = substitutes.create(each, workload, derivations);
+            if (substitute != null) {
+                substituted.add(added(each.client(), substitute));
+            }
+        }
+        WorkloadPlan plan = workload.plan().retainClients(each -> !all.containsKey(each.id()));
         for (ProducerPlan each : plan.clients(ProducerPlan.class)) {
             producers.add(added(each.client(), new ProducerProgram(workload, each)));
         }
@@ -63,7 +72,7 @@ public final class ClientPrograms implements Clients {
             consumers.add(added(each.client(), new ConsumerProgram(workload, each)));
         }
         for (MemberPlan each : plan.clients(MemberPlan.class)) {
-            members.add(added(each.client(), new MemberProgram(workload, each)));
+            added(each.client(), new MemberProgram(workload, each));
         }
         for (AdminPlan each : plan.clients(AdminPlan.class)) {
             admins.add(added(each.client(), new AdminProgram(workload, each)));
@@ -114,7 +123,8 @@ public final class ClientPrograms implements Clients {
         if (workload.isLoggingIn()) {
             return "a user cannot log in to every broker with its newest password";
         }
-        return pipelines.stream().map(PipelineProgram::unfinished).filter(Objects::nonNull).findFirst().orElse(null);
+        return Stream.concat(substituted.stream().map(Substitutes.Program::unfinished),
+                pipelines.stream().map(PipelineProgram::unfinished)).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     @Override
@@ -131,13 +141,15 @@ public final class ClientPrograms implements Clients {
     @Override
     public void compare(AuditorProgram auditor) {
         consumers.forEach(consumer -> consumer.compare(auditor));
-        if (!pipelines.isEmpty()) {
+        if (workload.plan().has(TransactionPlan.Pipeline.class)) {
             derivations.compare(workload, auditor);
         }
     }
 
     @Override
     public List<String> missing(Map<TopicPartition, Long> ends) {
-        return new Convergence(consumers, members, ends).missing();
+        List<ReadingProgram> readers =
+                all.values().stream().filter(ReadingProgram.class::isInstance).map(ReadingProgram.class::cast).toList();
+        return new Convergence(readers, ends).missing();
     }
 }

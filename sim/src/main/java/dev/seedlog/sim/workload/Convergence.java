@@ -1,8 +1,8 @@
 package dev.seedlog.sim.workload;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.sim.workload.group.MemberProgram;
-import dev.seedlog.sim.workload.partition.ConsumerProgram;
+import dev.seedlog.sim.workload.client.ReadingProgram;
+import dev.seedlog.sim.workload.plan.MemberPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,38 +13,37 @@ import java.util.TreeSet;
 /** Checks that consumers and groups reach the end of all partitions after the last write. */
 final class Convergence {
 
-    private final List<ConsumerProgram> consumers;
-    private final List<MemberProgram> members;
+    private final List<ReadingProgram> readers;
     private final Map<TopicPartition, Long> ends;
 
-    Convergence(List<ConsumerProgram> consumers, List<MemberProgram> members, Map<TopicPartition, Long> ends) {
-        this.consumers = consumers;
-        this.members = members;
+    Convergence(List<ReadingProgram> readers, Map<TopicPartition, Long> ends) {
+        this.readers = readers;
         this.ends = ends;
     }
 
     /** Describes the consumers that are behind the end of a partition, and the groups that are not stable. */
     List<String> missing() {
         List<String> missing = new ArrayList<>();
-        for (int i = 0; i < consumers.size(); i++) {
-            lagging("consumer-" + i, consumers.get(i).positions(), missing);
-        }
-        Map<String, List<MemberProgram>> groups = new TreeMap<>();
-        for (MemberProgram member : members) {
-            groups.computeIfAbsent(member.plan().group().groupId(), unseen -> new ArrayList<>()).add(member);
+        Map<String, List<ReadingProgram>> groups = new TreeMap<>();
+        for (ReadingProgram reader : readers) {
+            if (reader.plan() instanceof MemberPlan member) {
+                groups.computeIfAbsent(member.group().groupId(), unseen -> new ArrayList<>()).add(reader);
+            } else {
+                lagging(reader.plan().id(), reader.positions(), missing);
+            }
         }
         groups.forEach((group, all) -> missing(group, all, missing));
         return missing;
     }
 
-    private void missing(String group, List<MemberProgram> all, List<String> missing) {
+    private void missing(String group, List<ReadingProgram> all, List<String> missing) {
         Set<TopicPartition> taken = new TreeSet<>();
         Set<TopicPartition> wanted = new TreeSet<>();
-        for (MemberProgram member : all) {
+        for (ReadingProgram member : all) {
             if (!member.stable()) {
                 missing.add(member.plan().client().clientId() + " of " + group + " has not joined");
             }
-            for (TopicPartition partition : member.owned()) {
+            for (TopicPartition partition : member.positions().keySet()) {
                 if (!taken.add(partition)) {
                     missing.add(partition + " has two owners in " + group);
                 }

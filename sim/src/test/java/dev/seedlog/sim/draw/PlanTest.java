@@ -13,6 +13,7 @@ import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.sim.workload.ClientPrograms;
+import dev.seedlog.sim.workload.Substitutes;
 import dev.seedlog.sim.workload.admin.SetupProgram;
 import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.sim.workload.client.Workload;
@@ -80,7 +81,8 @@ class PlanTest {
             WorkloadPlan plan = SwarmDraw.draw(seed).workload();
             Workload workload = new Workload(List.of(), plan, new Recorder(() -> 0, Extras.NONE),
                     CodecInstances.pureJava());
-            Map<String, NodeProgram> started = new TreeMap<>(new ClientPrograms(workload, calm).all());
+            Map<String, NodeProgram> started =
+                    new TreeMap<>(new ClientPrograms(workload, calm, Substitutes.NONE).all());
             workload.close();
 
             started.remove(SetupProgram.NAME);

@@ -22,6 +22,7 @@ import dev.seedlog.histories.Polled;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.KillableProgram;
+import dev.seedlog.sim.workload.client.ReadingProgram;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.PollBuffer;
 import dev.seedlog.sim.workload.history.Scope;
@@ -36,7 +37,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A group member that consumes, commits, leaves or crashes, and joins again. */
-public final class MemberProgram implements KillableProgram {
+public final class MemberProgram implements KillableProgram, ReadingProgram {
 
     private final Workload workload;
     private final MemberPlan plan;
@@ -47,21 +48,21 @@ public final class MemberProgram implements KillableProgram {
         this.plan = plan;
     }
 
+    @Override
     public MemberPlan plan() {
         return plan;
     }
 
-    /** Whether it is in a stable group. */
+    @Override
     public boolean stable() {
         return shard != null && shard.member != null && shard.member.state() == MemberState.STABLE;
     }
 
-    /** Its partitions. */
-    public SortedSet<TopicPartition> owned() {
+    private SortedSet<TopicPartition> owned() {
         return shard == null || shard.member == null ? new TreeSet<>() : shard.member.owned();
     }
 
-    /** The positions of its partitions; -1 if unknown. */
+    @Override
     public Map<TopicPartition, Long> positions() {
         Map<TopicPartition, Long> positions = new TreeMap<>();
         owned().forEach(partition -> positions.put(partition,
@@ -72,7 +73,7 @@ public final class MemberProgram implements KillableProgram {
     @Override
     public void died() {
         if (shard != null && shard.member != null) {
-            shard.recording.crashed(shard.member.generation());
+            shard.recording.polls().crashed();
         }
     }
 
@@ -166,7 +167,7 @@ public final class MemberProgram implements KillableProgram {
 
         private void again() {
             requireMember().abandon();
-            recording.crashed(requireMember().generation());
+            recording.polls().crashed();
             death.stop();
             commit.stop();
             connect();
@@ -176,7 +177,7 @@ public final class MemberProgram implements KillableProgram {
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
                 SortedSet<TopicPartition> added) {
-            recording.assigned(generation, keys(owned), keys(added));
+            recording.assigned(generation, keys(owned));
         }
 
         @Override

@@ -19,51 +19,56 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Records the assignments, reads and commits of a group member. */
-final class MemberRecorder {
+public final class MemberRecorder {
 
     private final Recorder recorder;
     private final String group;
     private final PollRecorder polls;
 
-    MemberRecorder(Recorder recorder, String group) {
+    public MemberRecorder(Recorder recorder, String group) {
         this.recorder = recorder;
         this.group = group;
         this.polls = new PollRecorder(recorder);
     }
 
-    PollRecorder polls() {
+    public PollRecorder polls() {
         return polls;
     }
 
-    void assigned(GroupGeneration generation, SortedMap<TopicPartition, Integer> owned,
-            SortedMap<TopicPartition, Integer> added) {
+    public void assigned(GroupGeneration generation, SortedMap<TopicPartition, Integer> owned) {
         OpValue all = membership(generation, owned.values());
         polls.lane().invoke(F.GROUP_ASSIGN, membership(generation, null)).ok(all);
     }
 
-    void revoked(GroupGeneration generation, SortedMap<TopicPartition, Integer> revoked, boolean lost) {
+    public void revoked(GroupGeneration generation, SortedMap<TopicPartition, Integer> revoked, boolean lost) {
         OpValue all = membership(generation, revoked.values());
         polls.lane().invoke(F.GROUP_REVOKE, all).ok(all, lost ? Extras.of("lost?", true) : Extras.NONE);
         revoked.values().forEach(polls::ends);
     }
 
     void resumed(GroupGeneration generation, int key, long committed) {
-        OpValue asked = new OpValue.Offsets(group, generation.memberId(), generation.id(), List.of((long) key), null);
-        polls.lane().invoke(F.FETCH_COMMITTED, asked).ok(new OpValue.Offsets(group, generation.memberId(),
-                generation.id(), List.of((long) key), List.of(committed)));
+        polls.lane().invoke(F.FETCH_COMMITTED, offsets(generation, key, null))
+                .ok(offsets(generation, key, List.of(committed)));
         polls.begins(key);
     }
 
-    CommitListener committing(GroupGeneration generation, SortedMap<TopicPartition, Long> offsets,
-            SortedMap<TopicPartition, Integer> keys) {
-        return new Committing(generation, offsets, keys);
+    /** The member fetches a committed offset at some time from now on. Returns the receiver of that offset. */
+    public LongConsumer resuming(GroupGeneration generation, int key) {
+        Invocation open = recorder.admins().invoke(F.FETCH_COMMITTED, offsets(generation, key, null), Extras.NONE);
+        return committed -> open.ok(offsets(generation, key, List.of(committed)));
     }
 
-    void crashed(GroupGeneration generation) {
-        polls.crashed();
+    private OpValue offsets(GroupGeneration generation, int key, @Nullable List<Long> committed) {
+        return new OpValue.Offsets(group, generation.memberId(), generation.id(), List.of((long) key), committed);
+    }
+
+    public CommitListener committing(GroupGeneration generation, SortedMap<TopicPartition, Long> offsets,
+            SortedMap<TopicPartition, Integer> keys) {
+        return new Committing(generation, offsets, keys);
     }
 
     private OpValue membership(GroupGeneration generation, @Nullable Collection<Integer> keys) {

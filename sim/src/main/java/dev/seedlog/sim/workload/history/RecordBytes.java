@@ -1,8 +1,11 @@
 package dev.seedlog.sim.workload.history;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.record.RecordReader;
 import java.nio.ByteOrder;
+import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,14 +35,26 @@ public final class RecordBytes {
         return bytes.buffer().getLong(bytes.offset(), ByteOrder.BIG_ENDIAN);
     }
 
+    /** Decodes the record keys of a batch; empty without keys. */
+    public static List<Long> keysOf(ProducerBatch batch) {
+        return batch.records().stream().flatMap(record -> Stream.ofNullable(record.key())).map(RecordBytes::value)
+                .toList();
+    }
+
     /** Decodes and checks the value of a record; {@link #CORRUPT} if any byte is wrong. */
     public static long decode(RecordReader record) {
-        int length = record.valueLength();
+        return record.hasValue() ? decode(record.buffer(), record.valueOffset(), record.valueLength()) : CORRUPT;
+    }
+
+    /** Decodes and checks a value; {@link #CORRUPT} if any byte is wrong. */
+    public static long decode(byte[] bytes) {
+        return decode(new UnsafeBuffer(bytes), 0, bytes.length);
+    }
+
+    private static long decode(DirectBuffer buffer, int offset, int length) {
         if (length < Long.BYTES) {
             return CORRUPT;
         }
-        DirectBuffer buffer = record.buffer();
-        int offset = record.valueOffset();
         long value = buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
         for (int i = Long.BYTES; i < length; i++) {
             if (buffer.getByte(offset + i) != filler(value, i)) {

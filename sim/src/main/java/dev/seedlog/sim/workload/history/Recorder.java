@@ -221,6 +221,11 @@ public final class Recorder {
         return key;
     }
 
+    /** The current id of a topic, for clients that do not show theirs; zero if it is unknown. */
+    public Uuid topicId(String topic) {
+        return topicIds.apply(topic);
+    }
+
     /** The partitions of the current topics. */
     public List<TopicPartition> partitions() {
         return List.copyOf(present.keySet());

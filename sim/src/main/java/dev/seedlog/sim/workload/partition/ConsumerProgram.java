@@ -15,6 +15,7 @@ import dev.seedlog.histories.Polled;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.KillableProgram;
+import dev.seedlog.sim.workload.client.ReadingProgram;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.BoundsOp;
 import dev.seedlog.sim.workload.history.PollBuffer;
@@ -28,7 +29,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A consumer without a group. Now and then it seeks or changes its assignment. */
-public final class ConsumerProgram implements KillableProgram {
+public final class ConsumerProgram implements KillableProgram, ReadingProgram {
 
     private static final int PERMILLE = 1000;
     private static final short FIRST_WITH_FETCHED_EPOCH = 12;
@@ -42,7 +43,12 @@ public final class ConsumerProgram implements KillableProgram {
         this.plan = plan;
     }
 
-    /** The positions of its partitions; -1 if unknown. */
+    @Override
+    public ConsumerPlan plan() {
+        return plan;
+    }
+
+    @Override
     public Map<TopicPartition, Long> positions() {
         Map<TopicPartition, Long> positions = new TreeMap<>();
         if (shard != null && shard.fetcher != null) {

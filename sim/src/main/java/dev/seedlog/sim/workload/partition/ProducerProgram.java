@@ -2,7 +2,6 @@ package dev.seedlog.sim.workload.partition;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.Producer;
 import dev.seedlog.client.ProducerBatch;
@@ -13,7 +12,6 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
 import dev.seedlog.histories.LaneGroup;
 import dev.seedlog.record.BatchBuilder;
-import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.KillableProgram;
@@ -21,8 +19,6 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A producer that sends batches of unique values to random partitions, with pauses. */
@@ -59,12 +55,10 @@ public final class ProducerProgram implements KillableProgram {
     private static final class Shard extends ClientShard {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
-        /** One batch in this many consists of tombstones, if the topic is compacted. */
-        private static final int TOMBSTONES_ONE_IN = 8;
-        private static final int KEYS = 12;
 
         private final ProducerPlan plan;
         private final RandomSource random;
+        private final BatchDraw draw;
         private final Timer next;
         private final LaneGroup lanes;
         private @Nullable SendRecorder sends;
@@ -75,6 +69,7 @@ public final class ProducerProgram implements KillableProgram {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.random = env.random().fork("producer");
+            this.draw = new BatchDraw(workload, plan, random);
             this.next = env.timers().create("next batch", this::produce);
             this.lanes = workload.recorder().history().laneGroup();
         }
@@ -108,35 +103,14 @@ public final class ProducerProgram implements KillableProgram {
                 requireProducer().add(drawBatch(new TopicPartition(topic, random.nextInt(partitions))));
                 requireProducer().advance();
             }
-            // Short pauses, and a long one now and then, cause both bursts and idle times.
-            long mean = plan.meanPauseNanos();
-            int part = random.nextInt(10);
-            long pause = part == 0 ? 4 * mean : part < 4 ? mean / 10 : mean * (1 + random.nextInt(10)) / 8;
-            next.startIn(pause);
+            next.startIn(draw.pauseNanos());
         }
 
         private ProducerBatch drawBatch(TopicPartition partition) {
-            Compression compression = plan.compressions().get(random.nextInt(plan.compressions().size()));
-            int count = 1 + random.nextInt(plan.sizes().maxRecords());
-            List<BufferSlice> keys = new ArrayList<>();
-            List<Long> recordKeys = new ArrayList<>();
-            boolean compacted = workload().topic(partition.topic()).compacted();
-            boolean keyed = plan.sizes().keys() || compacted;
-            boolean tombstones = compacted && random.nextInt(TOMBSTONES_ONE_IN) == 0;
-            List<BufferSlice> values = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                int size = RecordBytes.MIN_BYTES + random.nextInt(plan.sizes().maxValueBytes());
-                values.add(tombstones ? null
-                        : RecordBytes.encode(Values.of(requireSends().producer(), counter + i), size));
-                if (keyed) {
-                    long key = random.nextInt(KEYS);
-                    recordKeys.add(key);
-                    keys.add(RecordBytes.encode(key, RecordBytes.MIN_BYTES));
-                }
-            }
-            ProducerBatch batch = new ProducerBatch(partition, compression, env().clock().epochMillis(), keys, values);
-            requireSends().open(batch, counter, recordKeys);
-            counter += count;
+            ProducerBatch batch =
+                    draw.batch(partition, Values.of(requireSends().producer(), counter), env().clock().epochMillis());
+            requireSends().open(batch, counter, RecordBytes.keysOf(batch));
+            counter += batch.values().size();
             return batch;
         }
 

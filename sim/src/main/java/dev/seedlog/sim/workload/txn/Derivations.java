@@ -19,7 +19,7 @@ public final class Derivations {
     private final Map<Long, Long> sources = new TreeMap<>();
 
     /** A pipeline derives a value from another one; if its transaction is aborted, another value follows. */
-    void derived(long value, long source) {
+    public void derived(long value, long source) {
         sources.put(value, source);
     }
 

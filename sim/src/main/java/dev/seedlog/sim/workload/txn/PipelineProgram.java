@@ -134,7 +134,7 @@ public final class PipelineProgram implements KillableProgram {
                 return;
             }
             transactions = new TransactionRecorder(recorder(), lane, plan.settings().sending(),
-                    plan.settings().transaction().transactionalId(), cluster());
+                    plan.settings().transaction().transactionalId(), topic -> cluster().view().topicId(topic));
             counter = 0;
             fetchesAtEnd.clear();
             pipeline = new ConsumeTransformProduce(env(), cluster(), plan.settings(),

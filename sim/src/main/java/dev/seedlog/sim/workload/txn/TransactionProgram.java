@@ -2,8 +2,6 @@ package dev.seedlog.sim.workload.txn;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.client.TransactionListener;
 import dev.seedlog.client.TransactionalProducer;
@@ -15,16 +13,13 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
 import dev.seedlog.histories.Lane;
 import dev.seedlog.record.BatchBuilder;
-import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.sim.workload.client.Workload;
-import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.wire.ErrorCode;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,18 +61,13 @@ public final class TransactionProgram implements KillableProgram {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
         private static final int PERMILLE = 1000;
-        private static final int MAX_BATCHES = 4;
-        private static final int MAX_RECORDS = 3;
-        private static final int MAX_VALUE_BYTES = 60;
-        private static final int KEYS = 100;
-        /** One transaction in this many may stay open for up to twice its timeout. */
-        private static final int SLOW_EVERY = 12;
         /** One commit in this many is abandoned before its response, so its outcome is unknown. */
         private static final int ABANDONED_EVERY = 10;
         private static final int MAX_ABANDONED_NANOS = 10_000_000;
 
         private final TransactionPlan.Writer plan;
         private final RandomSource random;
+        private final WriterDraw draw;
         private final RandomSource abandoned;
         private final Timer next;
         private final Timer end;
@@ -91,6 +81,7 @@ public final class TransactionProgram implements KillableProgram {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.random = env.random().fork("transactions");
+            this.draw = new WriterDraw(workload, plan, random);
             this.abandoned = env.random().fork("abandoned commits");
             this.next = env.timers().create("next transaction", this::next);
             this.end = env.timers().create("end of transaction", this::finish);
@@ -125,7 +116,7 @@ public final class TransactionProgram implements KillableProgram {
                 next.startIn(WAIT_FOR_TOPICS_NANOS);
             } else if (producer == null) {
                 transactions = new TransactionRecorder(recorder(), lane, plan.sending(),
-                        plan.transaction().transactionalId(), cluster());
+                        plan.transaction().transactionalId(), topic -> cluster().view().topicId(topic));
                 counter = 0;
                 producer = new TransactionalProducer(env(), cluster(), plan.sending(), plan.transaction(),
                         new BatchBuilder(workload().codecs(), CompressionLevels.DEFAULT), transactions, this);
@@ -135,31 +126,13 @@ public final class TransactionProgram implements KillableProgram {
         }
 
         private void write() {
-            List<ProducerBatch> batches = new ArrayList<>();
-            int partitions = cluster().view().partitionCount(plan.topic());
-            boolean compacted = workload().topic(plan.topic()).compacted();
-            int count = 1 + random.nextInt(MAX_BATCHES);
-            for (int i = 0; i < count; i++) {
-                List<BufferSlice> keys = new ArrayList<>();
-                List<BufferSlice> values = new ArrayList<>();
-                for (int j = random.nextInt(MAX_RECORDS); j >= 0; j--) {
-                    values.add(RecordBytes.encode(Values.of(requireTransactions().producer(), counter++),
-                            RecordBytes.MIN_BYTES + random.nextInt(MAX_VALUE_BYTES)));
-                    if (compacted) {
-                        // Most keys are rare, so their newest record may be followed by an aborted one only.
-                        keys.add(RecordBytes.encode(random.nextInt(1 + random.nextInt(KEYS)), RecordBytes.MIN_BYTES));
-                    }
-                }
-                batches.add(new ProducerBatch(new TopicPartition(plan.topic(), random.nextInt(partitions)),
-                        Compression.NONE, env().clock().epochMillis(), keys, values));
-            }
+            List<ProducerBatch> batches = draw.batches(cluster().view().partitionCount(plan.topic()),
+                    () -> Values.of(requireTransactions().producer(), counter++), env().clock().epochMillis());
             requireTransactions().begin(batches);
             requireProducer().begin();
             batches.forEach(requireProducer()::add);
             requireProducer().advance();
-            long maxNanos = random.nextInt(SLOW_EVERY) == 0 ? 2_000_000L * plan.transaction().timeoutMs()
-                    : plan.meanPauseNanos() / 4;
-            end.startIn(random.nextInt(4) == 0 ? maxNanos / PERMILLE * random.nextInt(PERMILLE) : 0);
+            end.startIn(draw.openNanos());
         }
 
         private void finish() {
@@ -171,7 +144,7 @@ public final class TransactionProgram implements KillableProgram {
             if (requireProducer().state() != TransactionalProducerState.IN_TRANSACTION) {
                 return;
             }
-            if (random.nextInt(100) < plan.abortPercent()) {
+            if (draw.isAborted()) {
                 requireProducer().abort();
             } else {
                 requireTransactions().committing();

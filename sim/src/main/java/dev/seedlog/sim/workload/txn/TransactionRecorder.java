@@ -2,8 +2,8 @@ package dev.seedlog.sim.workload.txn;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientChannel;
-import dev.seedlog.client.ClusterClient;
 import dev.seedlog.client.ProducerBatch;
 import dev.seedlog.client.ProducerListener;
 import dev.seedlog.client.ProducerSession;
@@ -22,14 +22,15 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Records the transactions of one producer, and the offsets of their records. */
-final class TransactionRecorder implements ProducerListener {
+public final class TransactionRecorder implements ProducerListener {
 
     private final Recorder recorder;
     private final Lane lane;
-    private final ClusterClient cluster;
+    private final Function<String, Uuid> topicIds;
     private final int producer;
     private final String transactionalId;
     private final TransactionalIds.Owner owner;
@@ -44,66 +45,64 @@ final class TransactionRecorder implements ProducerListener {
      */
     private long timeoutsBefore = -1;
 
-    TransactionRecorder(Recorder recorder, Lane lane, ProducerSettings settings, String transactionalId,
-            ClusterClient cluster) {
+    public TransactionRecorder(Recorder recorder, Lane lane, ProducerSettings settings, String transactionalId,
+            Function<String, Uuid> topicIds) {
         this.recorder = recorder;
         this.lane = lane;
-        this.cluster = cluster;
+        this.topicIds = topicIds;
         this.producer = recorder.producer(settings);
         this.transactionalId = transactionalId;
         this.owner = recorder.transactionalIds().add(transactionalId);
     }
 
     /** The number of the producer. */
-    int producer() {
+    public int producer() {
         return producer;
     }
 
+    /** The producer has got its producer id and epoch. */
+    public void initialized() {
+        owner.hasSession();
+    }
+
     /** Whether a transaction is pending. */
-    boolean isOpen() {
+    public boolean isOpen() {
         return open != null;
     }
 
     /** Records the start of a transaction with all its batches. */
-    void begin(List<ProducerBatch> all) {
+    public void begin(List<ProducerBatch> all) {
         batches = List.copyOf(all);
         offsets.clear();
         committing = false;
         extras = Extras.of(Extras.PRODUCER, producer);
-        List<Long> recordKeys = recordKeys();
+        List<Long> recordKeys = batches.stream().flatMap(batch -> RecordBytes.keysOf(batch).stream()).toList();
         open = lane.invoke(F.SEND, steps(Mop.Send.NO_RESPONSE),
                 recordKeys.isEmpty() ? extras : extras.with(Extras.RECORD_KEYS, recordKeys));
     }
 
-    /** The record keys of all records; empty without keys. */
-    private List<Long> recordKeys() {
-        List<Long> keys = new ArrayList<>();
-        for (ProducerBatch batch : batches) {
-            for (int i = 0; i < batch.values().size() && batch.key(i) != null; i++) {
-                keys.add(RecordBytes.value(requireNonNull(batch.key(i))));
-            }
-        }
-        return keys;
+    public void acked(ProducerBatch batch, long baseOffset) {
+        offsets.put(batch, baseOffset);
     }
 
     /** Records that a commit is about to be requested. From now on, the records may be visible. */
-    void committing() {
+    public void committing() {
         committing = true;
         extras = extras.with(Extras.COMMIT_FROM, recorder.history().size());
     }
 
     /** Records the offsets that the transaction commits for a group. */
-    void consuming(String group, Map<Long, List<Long>> ranges) {
+    public void consuming(String group, Map<Long, List<Long>> ranges) {
         extras = extras.with(Extras.GROUP, group).with(Extras.CONSUMED, ranges);
     }
 
-    void committed() {
+    public void committed() {
         requireNonNull(open).ok(steps(Mop.Send.UNKNOWN), extras);
         open = null;
         timeoutsBefore = recorder.timeouts();
     }
 
-    void aborted() {
+    public void aborted() {
         requireNonNull(open).fail(Extras.of(Extras.PRODUCER, producer).with(Extras.ABORTED, true));
         open = null;
         timeoutsBefore = recorder.timeouts();
@@ -113,7 +112,7 @@ final class TransactionRecorder implements ProducerListener {
      * The producer has stopped because of an error. If no transaction is open, it has asked for a new epoch. After a
      * failover, the coordinator rejects a repetition of that request (KIP-360).
      */
-    void stopped(ErrorCode why) {
+    public void stopped(ErrorCode why) {
         recorder.stopped(transactionalId, why,
                 owner.hasRival() || open == null || recorder.timeouts() != timeoutsBefore);
     }
@@ -123,7 +122,7 @@ final class TransactionRecorder implements ProducerListener {
      *
      * @return whether it may be committed
      */
-    boolean ended(boolean mayBeCommitted) {
+    public boolean ended(boolean mayBeCommitted) {
         boolean isUnknown = open != null && committing && mayBeCommitted;
         if (isUnknown) {
             requireNonNull(open).info(steps(Mop.Send.NO_RESPONSE), extras);
@@ -143,7 +142,7 @@ final class TransactionRecorder implements ProducerListener {
     private OpValue steps(long missing) {
         List<Mop> steps = new ArrayList<>();
         for (ProducerBatch batch : batches) {
-            int key = recorder.key(batch.partition(), cluster.view().topicId(batch.partition().topic()));
+            int key = recorder.key(batch.partition(), topicIds.apply(batch.partition().topic()));
             long base = offsets.getOrDefault(batch, missing);
             for (int i = 0; i < batch.values().size(); i++) {
                 steps.add(new Mop.Send(key, RecordBytes.value(batch.values().get(i)), base < 0 ? missing : base + i));
@@ -154,7 +153,7 @@ final class TransactionRecorder implements ProducerListener {
 
     @Override
     public void onSession(ProducerSession session) {
-        owner.hasSession();
+        initialized();
     }
 
     @Override
@@ -164,7 +163,7 @@ final class TransactionRecorder implements ProducerListener {
 
     @Override
     public void onAcked(ProducerBatch batch, ClientChannel channel, long baseOffset) {
-        offsets.put(batch, baseOffset);
+        acked(batch, baseOffset);
     }
 
     @Override

@@ -1,0 +1,129 @@
+package dev.seedlog.app.seeds;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.sim.draw.OptionalClient;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.SimplerPlans;
+import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.replay.OpenSeeds;
+import dev.seedlog.sim.replay.PlanFile;
+import dev.seedlog.sim.replay.Replay;
+import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.replay.Shrinker;
+import dev.seedlog.sim.replay.Story;
+import dev.seedlog.sim.report.Report;
+import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.report.Verdict;
+import dev.seedlog.sim.run.RunOptions;
+import dev.seedlog.sim.run.SeedRange;
+import dev.seedlog.sim.workload.plan.ClientKind;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Runs Seedlog's seeds with Kafka's own clients. {@code ci/real-client-seeds.sh} describes the system properties. */
+class RealClientSeedsTest {
+
+    private static final String VERSION = ClientBuilder.version();
+    private static final String SEEDS = "seedlog.seeds";
+    private static final String PLAN = "seedlog.plan";
+    private static final int TWICE_EVERY = 10;
+    /** So many seeds have every kind of client. */
+    private static final int MIN_SEEDS_WITH_ALL_WORK = 20;
+    private static final int NOISE_SEEDS = 3;
+
+    private final RealWork work = new RealWork();
+
+    @Test
+    void aSeedWithEveryKindOfClientPassesAndRepeats() throws IOException {
+        Plan plan = Stream.iterate(1L, seed -> seed + 1).map(SwarmDraw::draw)
+                .filter(drawn -> drawn.topology().isSole() && OptionalClient.of(drawn).isEmpty())
+                .map(RealClientSeedsTest::shortened)
+                .filter(drawn -> drawn.workload().clients().size() == RealClient.KINDS.size()).findFirst()
+                .orElseThrow();
+
+        assertTrue(passes(run(plan, true)), "the output has the report");
+        assertEquals(List.of(), work.missing());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = SEEDS, matches = ".*")
+    void chosenSeedsPass() throws IOException {
+        long[] seeds = Stream.of(System.getProperty(SEEDS).split(",")).map(range -> range.split("\\.\\."))
+                .flatMapToLong(ends -> LongStream.rangeClosed(Long.parseLong(ends[0]),
+                        Long.parseLong(ends[ends.length - 1])))
+                .toArray();
+        assertTrue(seeds.length > 0, "the range of seeds is empty");
+        OpenSeeds clientBugs = OpenSeeds.read(Path.of("../../specs/regressions/kafka-clients"));
+        List<Long> failed = new ArrayList<>();
+        for (long seed : seeds) {
+            Run run = run(SwarmDraw.draw(seed), seed % TWICE_EVERY == 0);
+            if (clientBugs.judge(run.result()).verdict() == Verdict.SKIPPED) {
+                System.out.println(clientBugs.reason(seed));
+            } else if (!passes(run)) {
+                failed.add(seed);
+            }
+        }
+        System.out.println("successful operations of kafka-clients " + VERSION + ": " + work);
+
+        assertEquals(List.of(), failed, "failed seeds");
+        assertTrue(seeds.length < MIN_SEEDS_WITH_ALL_WORK || work.missing().isEmpty(), "never: " + work.missing());
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = PLAN, matches = ".*")
+    void chosenPlanPasses() throws IOException {
+        Replay replay = Replay.of(PlanFile.read(Path.of(System.getProperty(PLAN))), RealClients::run, NOISE_SEEDS);
+        System.out.println(replay.conclusion());
+
+        assertTrue(passes(replay.run()), "the output has the report");
+    }
+
+    /** The first seconds of a plan, with one real client of each kind. */
+    private static Plan shortened(Plan plan) {
+        Set<ClientKind> seen = EnumSet.noneOf(ClientKind.class);
+        List<String> others = plan.workload()
+                .retainClients(each -> !RealClients.isReal(plan, each) || !seen.add(ClientKind.of(each))).clientIds();
+        return SimplerPlans.endingAt(SimplerPlans.withoutClients(plan, others), Nanos.ofSeconds(8));
+    }
+
+    private Run run(Plan plan, boolean isRepeated) {
+        SeedResult result = RealClients.run(plan, RunOptions.USUAL.recordedBy(history -> work.add(plan, history)));
+        return new Run(plan, isRepeated ? SeedRange.compared(result, RealClients.run(plan)) : result);
+    }
+
+    /** Prints the outcome. A failed run is also shrunk if asked, saved and explained. */
+    private static boolean passes(Run run) throws IOException {
+        PrintWriter out = new PrintWriter(System.out, true);
+        out.println("seed " + run.result().seed() + " " + Report.outcome(run.result()));
+        if (run.result().verdict() == Verdict.OK) {
+            return true;
+        }
+        int maxRuns = Integer.getInteger("seedlog.shrink", 0);
+        Run shrunk = new Shrinker(run, RealClients::run, (best, runs) -> runs < maxRuns).shrink();
+        if (shrunk == run) {
+            out.println("  settings: " + run.plan().summary());
+            out.print(Report.of(run.result()));
+        } else {
+            Story.print(out, shrunk);
+        }
+        Path file = Path.of("target", "seed-" + run.result().seed() + "-" + VERSION + ".edn").toAbsolutePath();
+        PlanFile.of(shrunk).write(file);
+        out.println("  real clients: " + shrunk.plan().workload()
+                .retainClients(client -> RealClients.isReal(shrunk.plan(), client)).clientIds());
+        out.println("  repeat: ci/real-client-seeds.sh " + VERSION + " " + file);
+        out.println("  shrink: add -Dseedlog.shrink=200; a client's log: add -Dseedlog.client=NAME");
+        return false;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.seedlog.app.seeds;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.workload.client.ReadingProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.group.MemberRecorder;
+import dev.seedlog.sim.workload.plan.ClientPlan;
+import dev.seedlog.sim.workload.plan.MemberPlan;
+import dev.seedlog.simjvm.SimulatedJvm;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A KafkaConsumer that consumes in a group, commits, leaves, and joins again. */
+final class RealMember extends RealClient implements ReadingProgram {
+
+    private final MemberPlan plan;
+    private final MemberRecorder member;
+    private @Nullable Subscription subscription;
+
+    RealMember(Function<SimulatedJvm.Main, NodeProgram> launcher, Workload workload, MemberPlan plan) {
+        super(launcher, workload);
+        this.plan = plan;
+        this.member = new MemberRecorder(recorder, plan.group().groupId());
+    }
+
+    @Override
+    void run(RandomSource random) throws InterruptedException {
+        Interval commits = new Interval(random, plan.meanCommitNanos() > 0 ? plan.meanCommitNanos()
+                : Nanos.ofMillis(plan.group().autoCommitIntervalMs()));
+        ClientBuilder builder = new ClientBuilder(workload, plan.client()).inGroup(plan.group());
+        while (true) {
+            Interval life = new Interval(random, plan.meanLifeNanos());
+            try (var consumer = builder.consumer(plan.settings())) {
+                subscription = new Subscription(consumer, recorder, member, plan.group());
+                consumer.subscribe(plan.topics(), subscription);
+                while ((workload.ending() || !life.hasElapsed()) && !subscription.poller().hasReadCorruptData()) {
+                    subscription.poll();
+                    if (commits.hasElapsed()) {
+                        subscription.commit();
+                    }
+                }
+            }
+            died();
+            TimeUnit.SECONDS.sleep(1);
+        }
+    }
+
+    @Override
+    public ClientPlan plan() {
+        return plan;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> positions() {
+        return subscription == null ? Map.of() : subscription.poller().positions();
+    }
+
+    @Override
+    public boolean stable() {
+        return subscription != null && subscription.hasJoined();
+    }
+
+    @Override
+    public void died() {
+        subscription = null;
+        member.polls().crashed();
+    }
+}

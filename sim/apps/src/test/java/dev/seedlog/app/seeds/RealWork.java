@@ -1,0 +1,43 @@
+package dev.seedlog.app.seeds;
+
+import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.Op;
+import dev.seedlog.histories.OpType;
+import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.workload.plan.ClientKind;
+import dev.seedlog.sim.workload.plan.ClientPlan;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Counts the successful operations of real clients, so that a run without any cannot pass for a test of them. */
+final class RealWork {
+
+    private static final List<String> EXPECTED = List.of("producer send", "consumer poll", "member poll",
+            "member commit", "member fetch-committed", "writer send", "pipeline send");
+
+    private final Map<String, Integer> counts = new LinkedHashMap<>();
+
+    RealWork() {
+        EXPECTED.forEach(name -> counts.put(name, 0));
+    }
+
+    void add(Plan plan, List<Op> history) {
+        for (ClientPlan client : plan.workload().retainClients(each -> RealClients.isReal(plan, each)).clients()) {
+            String kind = ClientKind.of(client).name().toLowerCase(Locale.ROOT);
+            history.stream().filter(op -> op.type() == OpType.OK && client.id().equals(op.extras().get(Extras.CLIENT)))
+                    .forEach(op -> counts.computeIfPresent(kind + " " + op.f().name(), (name, count) -> count + 1));
+        }
+    }
+
+    /** The operations that never succeeded. */
+    List<String> missing() {
+        return EXPECTED.stream().filter(name -> counts.get(name) == 0).toList();
+    }
+
+    @Override
+    public String toString() {
+        return counts.toString();
+    }
+}

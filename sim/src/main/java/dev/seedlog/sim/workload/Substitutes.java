@@ -1,0 +1,26 @@
+package dev.seedlog.sim.workload;
+
+import dev.seedlog.sim.workload.client.KillableProgram;
+import dev.seedlog.sim.workload.client.ReadingProgram;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.plan.ClientPlan;
+import dev.seedlog.sim.workload.txn.Derivations;
+import org.jspecify.annotations.Nullable;
+
+/** Runs some clients of a plan on another client library. They record into the same history as all others. */
+@FunctionalInterface
+public interface Substitutes {
+
+    /** Replaces no client. */
+    Substitutes NONE = (client, workload, derivations) -> null;
+
+    /** The program of a replaced client. That of a consumer or a member must also be a {@link ReadingProgram}. */
+    interface Program extends KillableProgram {
+
+        /** Describes the pending work, or returns null. A pipeline is not asked before all writers have finished. */
+        @Nullable String unfinished();
+    }
+
+    /** Creates the program of a client, or returns null to keep Seedlog's own. */
+    @Nullable Program create(ClientPlan client, Workload workload, Derivations derivations);
+}
