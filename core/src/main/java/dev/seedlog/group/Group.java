@@ -3,10 +3,19 @@ package dev.seedlog.group;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A group of any protocol, as far as committed offsets depend on it. */
+/** A group of any type, as far as offsets, expiry, deletion, listing and the budget depend on it. */
 public interface Group {
 
     String id();
+
+    /** The {@link Groups#typeName() name of its type}. */
+    String typeName();
+
+    /** The name of its state in responses, such as "Stable". */
+    String stateName();
+
+    /** An estimate of the heap that it takes, without its offsets. */
+    long sizeBytes();
 
     /** Whether it has no members. It may have committed offsets. */
     boolean isEmpty();

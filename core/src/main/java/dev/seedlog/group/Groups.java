@@ -1,14 +1,35 @@
 package dev.seedlog.group;
 
-import java.util.Collection;
-import org.jspecify.annotations.Nullable;
+import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.message.OffsetCommitRequest;
 
-/** The groups of a coordinator. */
+/** The rules of one type of groups, on one coordinator. Its own APIs are further methods of the implementation. */
 public interface Groups {
 
-    /** The group with this id. */
-    @Nullable Group find(String groupId);
+    /** The name of the type in ListGroups, such as "classic". */
+    String typeName();
 
-    /** All groups, in the order in which they were created. */
-    Collection<? extends Group> all();
+    /** Creates a group without members, and does not store it. */
+    Group newGroup(String groupId, long nowMs);
+
+    /** Applies one of the type's own records. */
+    void apply(GroupRecord record);
+
+    /** Starts the timers of one of its groups, because this node has become the coordinator. */
+    void activate(String groupId, DecisionBuilder<GroupRecord> decision);
+
+    /**
+     * Validates the member of an OffsetCommit request, which may renew its session.
+     *
+     * @throws RejectedException if it may not commit
+     */
+    void requireCommitPermission(OffsetCommitRequest request, short version, DecisionBuilder<GroupRecord> decision);
+
+    /**
+     * Validates the member of a TxnOffsetCommit request.
+     *
+     * @throws RejectedException if it may not commit
+     */
+    void requireTransactionalCommitPermission(OffsetCommitRequest request);
 }

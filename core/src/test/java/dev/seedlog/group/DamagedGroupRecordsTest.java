@@ -2,6 +2,7 @@ package dev.seedlog.group;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.machine.RecordDamage;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.group.offsets.CommittedOffset;
 import dev.seedlog.group.offsets.OffsetStore;
 import dev.seedlog.wire.UnsupportedVersionException;

@@ -7,9 +7,9 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
-import dev.seedlog.group.classic.GroupEnv;
-import dev.seedlog.group.classic.NameFilter;
+import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.FakeClock;
@@ -162,7 +162,7 @@ final class GroupStory {
     }
 
     Recorder<DescribeGroupsResponse.DescribedGroup> describing(String groupId, boolean knowsNotFound) {
-        var reply = submit(groups -> groups.describe(groupId, knowsNotFound));
+        var reply = submit(groups -> groups.of(ClassicGroups.class).describe(groupId, knowsNotFound));
         settle();
         return reply;
     }

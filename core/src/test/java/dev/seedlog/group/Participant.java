@@ -1,7 +1,7 @@
 package dev.seedlog.group;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.group.classic.ClientIdentity;
+import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
@@ -110,7 +110,7 @@ final class Participant {
                 .groupInstanceId(instanceId).sessionTimeoutMs(sessionMs).rebalanceTimeoutMs(rebalanceMs)
                 .protocolType(protocolType).protocols(protocols).build();
         JoinCommand command = new JoinCommand(request, joinVersion, new ClientIdentity(name, "/10.0.0.1"));
-        Recorder<JoinGroupResponse> reply = story.submit(groups -> groups.join(command));
+        Recorder<JoinGroupResponse> reply = story.submit(groups -> groups.of(ClassicGroups.class).join(command));
         story.settle();
         return reply;
     }
@@ -154,7 +154,7 @@ final class Participant {
         SyncGroupRequest request = SyncGroupRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationId(generation).protocolType(type).protocolName(protocol)
                 .assignments(assignments).build();
-        Recorder<SyncGroupResponse> reply = story.submit(groups -> groups.sync(request));
+        Recorder<SyncGroupResponse> reply = story.submit(groups -> groups.of(ClassicGroups.class).sync(request));
         story.settle();
         return reply;
     }
@@ -164,7 +164,7 @@ final class Participant {
     }
 
     Recorder<ErrorCode> beating() {
-        return story.submit(groups -> groups.heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
+        return story.submit(groups -> groups.of(ClassicGroups.class).heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
                 .memberId(memberId).groupInstanceId(instanceId).generationId(generation).build()));
     }
 
@@ -185,7 +185,7 @@ final class Participant {
     }
 
     Recorder<LeaveGroupResponse> leaving(String asMember, String asInstance) {
-        Recorder<LeaveGroupResponse> reply = story.submit(groups -> groups.leave(GroupStory.GROUP,
+        Recorder<LeaveGroupResponse> reply = story.submit(groups -> groups.of(ClassicGroups.class).leave(GroupStory.GROUP,
                 List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(asMember).groupInstanceId(asInstance)
                         .build())));
         story.settle();

@@ -4,16 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
+import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupStore;
+import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.StateBudget;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,10 +24,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePSet;
 
-/** A group of the classic protocol: its members, its generation and its state. {@link Rebalance} changes it. */
+/** A group of the classic protocol: its members, its generation and its state. A decision changes a {@link #copy}. */
 final class ClassicGroup implements Group {
 
+    static final String TYPE_NAME = "classic";
     private static final String CONSUMER = "consumer";
 
     static final int NO_GENERATION = 0;
@@ -39,9 +44,9 @@ final class ClassicGroup implements Group {
     private @Nullable String protocolType;
     private @Nullable String protocol;
     private @Nullable String leaderId;
-    private final Map<String, Member> members = new LinkedHashMap<>();
-    private final Map<String, String> memberIdByInstance = new LinkedHashMap<>();
-    private final Set<String> pendingMembers = new LinkedHashSet<>();
+    private Members members = new Members();
+    private TreePSet<String> pendingMembers = TreePSet.empty();
+    private long pendingSizeBytes;
     private InitialDelay initialDelay = InitialDelay.NONE;
     private RebalanceReasons reasons = RebalanceReasons.NONE;
     /** The size of the group in its last record. */
@@ -52,32 +57,30 @@ final class ClassicGroup implements Group {
         this.stateSinceMs = nowMs;
     }
 
-    /** The {@link #sizeBytes()} of a new group. The store of offsets has another copy of its id. */
-    static long emptySizeBytes(String groupId) {
-        return OVERHEAD_BYTES + 2 * StateBudget.sizeBytes(groupId);
-    }
-
     /**
-     * An estimate of the heap that the group takes, without its offsets. A group that has shrunk in a rebalance counts
-     * with its last record, because the next coordinator loads that one.
+     * The group in a member's request.
+     *
+     * @throws RejectedException with UNKNOWN_MEMBER_ID if it does not exist
      */
-    long sizeBytes() {
-        long sizeBytes = sizeWithoutPendingMembersBytes();
-        for (String memberId : pendingMembers) {
-            sizeBytes += PENDING_MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(memberId);
+    static ClassicGroup require(GroupStore groups, String groupId) {
+        if (groups.find(groupId) instanceof ClassicGroup group) {
+            return group;
         }
-        return Math.max(sizeBytes, recordedSizeBytes);
+        throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
     }
 
+    /** A group that has shrunk in a rebalance counts with its last record, because the next coordinator loads that. */
+    @Override
+    public long sizeBytes() {
+        return Math.max(sizeWithoutPendingMembersBytes() + pendingSizeBytes, recordedSizeBytes);
+    }
+
+    /** The store of offsets has another copy of the id. */
     private long sizeWithoutPendingMembersBytes() {
-        long sizeBytes = emptySizeBytes(id) + StateBudget.sizeBytes(protocolType);
-        for (Member member : members.values()) {
-            sizeBytes += member.sizeBytes();
-        }
-        return sizeBytes;
+        return OVERHEAD_BYTES + 2 * StateBudget.sizeBytes(id) + StateBudget.sizeBytes(protocolType) + members.sizeBytes();
     }
 
-    /** An independent copy to decide on. */
+    /** An independent copy to decide on, in constant time. */
     ClassicGroup copy() {
         ClassicGroup copy = new ClassicGroup(id, stateSinceMs);
         copy.state = state;
@@ -85,9 +88,9 @@ final class ClassicGroup implements Group {
         copy.protocolType = protocolType;
         copy.protocol = protocol;
         copy.leaderId = leaderId;
-        members.forEach((memberId, member) -> copy.members.put(memberId, member.copy()));
-        copy.memberIdByInstance.putAll(memberIdByInstance);
-        copy.pendingMembers.addAll(pendingMembers);
+        copy.members = members.copy();
+        copy.pendingMembers = pendingMembers;
+        copy.pendingSizeBytes = pendingSizeBytes;
         copy.initialDelay = initialDelay;
         copy.reasons = reasons;
         copy.recordedSizeBytes = recordedSizeBytes;
@@ -97,6 +100,16 @@ final class ClassicGroup implements Group {
     @Override
     public String id() {
         return id;
+    }
+
+    @Override
+    public String typeName() {
+        return TYPE_NAME;
+    }
+
+    @Override
+    public String stateName() {
+        return state.text();
     }
 
     GroupState state() {
@@ -204,8 +217,23 @@ final class ClassicGroup implements Group {
 
     /** The member with this {@code group.instance.id}. */
     @Nullable Member staticMember(@Nullable String instanceId) {
-        String memberId = instanceId == null ? null : memberIdByInstance.get(instanceId);
-        return memberId == null ? null : members.get(memberId);
+        return members.ofInstance(instanceId);
+    }
+
+    /**
+     * The member in a request.
+     *
+     * @throws RejectedException if it does not exist, or if another member has its instance id
+     */
+    Member requireMember(String memberId, @Nullable String instanceId) {
+        Member member = instanceId == null ? member(memberId) : staticMember(instanceId);
+        if (member == null) {
+            throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
+        }
+        if (!member.id().equals(memberId)) {
+            throw new RejectedException(ErrorCode.FENCED_INSTANCE_ID, null);
+        }
+        return member;
     }
 
     int size() {
@@ -214,21 +242,12 @@ final class ClassicGroup implements Group {
 
     /** The number of members with a waiting JoinGroup. */
     int joined() {
-        int joined = 0;
-        for (Member member : members.values()) {
-            joined += member.isJoining() ? 1 : 0;
-        }
-        return joined;
+        return members.joining();
     }
 
     /** Whether every member has sent SyncGroup in this generation. */
     boolean allSynced() {
-        for (Member member : members.values()) {
-            if (!member.synced()) {
-                return false;
-            }
-        }
-        return true;
+        return members.areAllSynced();
     }
 
     /** Whether all members have joined, including those that only have a member id. */
@@ -241,14 +260,30 @@ final class ClassicGroup implements Group {
         return pendingMembers;
     }
 
+    void addPendingMember(String memberId) {
+        setPendingMembers(pendingMembers.plus(memberId), memberId);
+    }
+
+    void removePendingMember(String memberId) {
+        setPendingMembers(pendingMembers.minus(memberId), memberId);
+    }
+
+    private void setPendingMembers(TreePSet<String> next, String changedId) {
+        pendingSizeBytes +=
+                (next.size() - pendingMembers.size()) * (PENDING_MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(changedId));
+        pendingMembers = next;
+    }
+
+    /** Replaces a member by a changed version of it. */
+    void update(Member member) {
+        members.put(member);
+    }
+
     void add(Member member, @Nullable String memberProtocolType) {
         if (members.isEmpty()) {
             protocolType = memberProtocolType;
         }
-        members.put(member.id(), member);
-        if (member.instanceId() != null) {
-            memberIdByInstance.put(member.instanceId(), member.id());
-        }
+        members.put(member);
         if (leaderId == null) {
             leaderId = member.id();
         }
@@ -256,11 +291,8 @@ final class ClassicGroup implements Group {
 
     void remove(Member member) {
         members.remove(member.id());
-        if (member.instanceId() != null) {
-            memberIdByInstance.remove(member.instanceId(), member.id());
-        }
         if (isLeader(member)) {
-            leaderId = members.isEmpty() ? null : members.keySet().iterator().next();
+            leaderId = members.isEmpty() ? null : members.values().iterator().next().id();
         }
     }
 
@@ -280,7 +312,7 @@ final class ClassicGroup implements Group {
      * @return false if no member has joined
      */
     boolean electJoinedLeader() {
-        Member leader = leaderId == null ? null : members.get(leaderId);
+        Member leader = members.get(leaderId);
         if (leader != null && leader.isJoining()) {
             return true;
         }
@@ -303,7 +335,7 @@ final class ClassicGroup implements Group {
         } else {
             protocol = preferredProtocol();
             become(GroupState.COMPLETING_REBALANCE, nowMs);
-            members.values().forEach(Member::generationBegins);
+            members.values().forEach(member -> update(member.with(Member.Progress.UNSYNCED)));
         }
     }
 
@@ -316,14 +348,14 @@ final class ClassicGroup implements Group {
             return true;
         }
         return joinerProtocolType.equals(protocolType)
-                && protocols.stream().anyMatch(each -> knownToAll(each.name()));
+                && protocols.stream().anyMatch(each -> members.allSupport(each.name()));
     }
 
     /** The protocol that all members support and most prefer. */
     @Nullable String preferredProtocol() {
         Set<String> common = new TreeSet<>();
         members.values().stream().limit(1).flatMap(member -> member.protocols().stream()).map(Protocol::name)
-                .filter(this::knownToAll).forEach(common::add);
+                .filter(members::allSupport).forEach(common::add);
         Map<String, Integer> votes = new LinkedHashMap<>();
         for (Member member : members.values()) {
             for (Protocol each : member.protocols()) {
@@ -381,29 +413,27 @@ final class ClassicGroup implements Group {
         protocolType = value.protocolType().isEmpty() ? null : value.protocolType();
         protocol = value.protocol();
         stateSinceMs = value.currentStateTimestamp();
-        Map<String, Member> known = new LinkedHashMap<>(members);
-        members.clear();
-        memberIdByInstance.clear();
-        leaderId = null;
+        Members known = members;
+        members = new Members();
         for (GroupMetadataValue.MemberMetadata kept : value.members()) {
-            Member member = known.remove(kept.memberId());
-            if (member == null) {
-                member = new Member(kept.memberId(), kept.groupInstanceId(),
-                        new ClientIdentity(kept.clientId(), kept.clientHost()));
-            }
-            // Version 0 of the value has a single timeout.
-            int rebalanceTimeoutMs = kept.rebalanceTimeout() < 0 ? kept.sessionTimeout() : kept.rebalanceTimeout();
-            if (!member.hasMetadata(protocol, kept.subscription()) || member.sessionTimeoutMs() != kept.sessionTimeout()
-                    || member.rebalanceTimeoutMs() != rebalanceTimeoutMs) {
-                member.update(rebalanceTimeoutMs, kept.sessionTimeout(),
-                        List.of(new Protocol(protocol == null ? "" : protocol, owned(kept.subscription()))));
-            }
-            member.assign(owned(kept.assignment()));
-            add(member, protocolType);
+            members.put(restore(kept, known.get(kept.memberId())).withAssignment(owned(kept.assignment())));
         }
         leaderId = value.leader();
         state = members.isEmpty() ? GroupState.EMPTY : GroupState.STABLE;
         recordedSizeBytes = sizeWithoutPendingMembersBytes();
+    }
+
+    private Member restore(GroupMetadataValue.MemberMetadata kept, @Nullable Member known) {
+        // Version 0 of the value has a single timeout.
+        int rebalanceTimeoutMs = kept.rebalanceTimeout() < 0 ? kept.sessionTimeout() : kept.rebalanceTimeout();
+        if (known != null && known.hasMetadata(protocol, kept.subscription())
+                && known.sessionTimeoutMs() == kept.sessionTimeout() && known.rebalanceTimeoutMs() == rebalanceTimeoutMs) {
+            return known;
+        }
+        Member.Settings settings = new Member.Settings(rebalanceTimeoutMs, kept.sessionTimeout(),
+                List.of(new Protocol(protocol == null ? "" : protocol, owned(kept.subscription()))));
+        return known != null ? known.with(settings) : new Member(kept.memberId(), kept.groupInstanceId(),
+                new ClientIdentity(kept.clientId(), kept.clientHost()), settings);
     }
 
     /** A copy that does not depend on the receive buffer. */
@@ -415,12 +445,4 @@ final class ClassicGroup implements Group {
         return GroupMetadataKey.builder().group(id).build();
     }
 
-    private boolean knownToAll(String name) {
-        for (Member member : members.values()) {
-            if (!member.supports(name)) {
-                return false;
-            }
-        }
-        return true;
-    }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.group.classic;
 
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
@@ -22,7 +23,7 @@ final class CommitPermission {
 
     void require(OffsetCommitRequest request, short version, DecisionBuilder<GroupRecord> decision) {
         int generation = request.generationIdOrMemberEpoch();
-        ClassicGroup group = groups.find(request.groupId());
+        ClassicGroup group = groups.find(request.groupId(), ClassicGroup.class);
         if (group == null) {
             if (generation > NO_GENERATION) {
                 // The group does not have this generation, so the member has to join again.
@@ -40,7 +41,7 @@ final class CommitPermission {
         if (generation <= NO_GENERATION && request.memberId().isEmpty() && request.groupInstanceId() == null) {
             throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
-        Member member = groups.require(group, request.memberId(), request.groupInstanceId());
+        Member member = group.requireMember(request.memberId(), request.groupInstanceId());
         if (generation != group.generation()) {
             throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
         }
@@ -56,7 +57,7 @@ final class CommitPermission {
      */
     void requireInTransaction(OffsetCommitRequest request) {
         int generation = request.generationIdOrMemberEpoch();
-        ClassicGroup group = groups.find(request.groupId());
+        ClassicGroup group = groups.find(request.groupId(), ClassicGroup.class);
         if (group == null) {
             if (generation > NO_GENERATION) {
                 throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
@@ -71,7 +72,7 @@ final class CommitPermission {
         if (isAnonymous) {
             return;
         }
-        groups.require(group, request.memberId(), request.groupInstanceId());
+        group.requireMember(request.memberId(), request.groupInstanceId());
         if (generation != group.generation()) {
             throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
         }

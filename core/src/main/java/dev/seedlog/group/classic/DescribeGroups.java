@@ -3,16 +3,14 @@ package dev.seedlog.group.classic;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
-import dev.seedlog.wire.message.ListGroupsResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Handles DescribeGroups and ListGroups. */
+/** Handles DescribeGroups. */
 final class DescribeGroups {
-
-    private static final String CLASSIC = "classic";
 
     private final GroupStore groups;
 
@@ -26,8 +24,7 @@ final class DescribeGroups {
      */
     DescribeGroupsResponse.DescribedGroup describe(String groupId, boolean knowsNotFound) {
         var response = DescribeGroupsResponse.DescribedGroup.builder().groupId(groupId);
-        ClassicGroup group = groups.find(groupId);
-        if (group == null) {
+        if (!(groups.find(groupId) instanceof ClassicGroup group)) {
             response.groupState(GroupState.DEAD.text());
             return knowsNotFound ? response.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
                     .errorMessage("Group " + groupId + " not found.").build() : response.build();
@@ -46,19 +43,4 @@ final class DescribeGroups {
                 .protocolData(stable ? requireNonNull(group.protocol()) : "").members(members).build();
     }
 
-    /** Lists the groups in these states and of these types; an empty list matches any. */
-    List<ListGroupsResponse.ListedGroup> list(NameFilter states, NameFilter types) {
-        List<ListGroupsResponse.ListedGroup> listed = new ArrayList<>();
-        if (!types.accepts(CLASSIC)) {
-            return listed;
-        }
-        for (ClassicGroup group : groups.all()) {
-            if (states.accepts(group.state().text())) {
-                listed.add(ListGroupsResponse.ListedGroup.builder().groupId(group.id())
-                        .protocolType(group.protocolType() == null ? "" : group.protocolType())
-                        .groupState(group.state().text()).groupType(CLASSIC).build());
-            }
-        }
-        return listed;
-    }
 }

@@ -1,5 +1,6 @@
 package dev.seedlog.group.classic;
 
+import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,11 @@ public final class JoinCommand {
         return request.sessionTimeoutMs();
     }
 
-    int rebalanceTimeoutMs() {
+    Member.Settings settings() {
+        return new Member.Settings(rebalanceTimeoutMs(), sessionTimeoutMs(), protocols);
+    }
+
+    private int rebalanceTimeoutMs() {
         boolean isSet = version >= FIRST_VERSION_WITH_REBALANCE_TIMEOUT && request.rebalanceTimeoutMs() >= 0;
         return isSet ? request.rebalanceTimeoutMs() : request.sessionTimeoutMs();
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
@@ -43,11 +44,13 @@ final class JoinGroup {
                 || command.sessionTimeoutMs() > config.maxSessionTimeoutMs()) {
             throw rejected(ErrorCode.INVALID_SESSION_TIMEOUT);
         }
-        if (groups.find(command.groupId()) == null && !command.memberId().isEmpty()) {
+        ClassicGroup known = groups.find(command.groupId(), ClassicGroup.class);
+        if (known == null && !command.memberId().isEmpty()) {
             throw rejected(ErrorCode.UNKNOWN_MEMBER_ID);
         }
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        ClassicGroup group = groups.draftOrNew(command.groupId(), decision);
+        ClassicGroup group = groups.putIfAccepted(
+                known == null ? new ClassicGroup(command.groupId(), at.epochMillis()) : known.copy(), decision);
         if (!hasRoom(group, command)) {
             return decision.atomic(rejectFullGroup(group, command, decision));
         }
@@ -86,16 +89,16 @@ final class JoinGroup {
             addAndRebalance(group, command, command.memberId(), decision);
             return null;
         }
-        Member member = groups.require(group, command.memberId(), command.instanceId());
+        Member member = group.requireMember(command.memberId(), command.instanceId());
         boolean isUnchanged = member.protocols().equals(command.protocols());
         switch (group.state()) {
-            case PREPARING_REBALANCE -> rejoin(member, command, decision);
+            case PREPARING_REBALANCE -> rejoin(group, member, command, decision);
             case COMPLETING_REBALANCE -> {
                 if (isUnchanged) {
                     // The member did not receive the last response. The generation need not end because of that.
                     return Rebalance.joinResponse(group, member);
                 }
-                rejoin(member, command, decision);
+                rejoin(group, member, command, decision);
                 rebalance.start(group, command.describe("member " + member.id() + " changed its subscription"),
                         decision);
             }
@@ -104,7 +107,7 @@ final class JoinGroup {
                     return Rebalance.joinResponse(group, member);
                 }
                 // The leader joins again for a new assignment, because the metadata of its topics has changed.
-                rejoin(member, command, decision);
+                rejoin(group, member, command, decision);
                 String change = isUnchanged ? "leader " + member.id() + " requests a new assignment"
                         : "member " + member.id() + " changed its subscription";
                 rebalance.start(group, command.describe(change), decision);
@@ -116,11 +119,10 @@ final class JoinGroup {
 
     private void addAndRebalance(ClassicGroup group, JoinCommand command, String memberId,
             DecisionBuilder<GroupRecord> decision) {
-        Member member = new Member(memberId, command.instanceId(), command.client());
-        updateMember(member, command);
+        Member member = new Member(memberId, command.instanceId(), command.client(), command.settings())
+                .with(Member.Progress.NEW).withWaitingJoin(decision.at().request());
         group.add(member, command.protocolType());
         group.initialDelay(group.initialDelay().memberJoined());
-        member.waitForJoin(decision.at().request());
         rebalance.startNewMember(group, member, decision);
         rebalance.start(group, command.describe("member " + memberId + " joined"), decision);
     }
@@ -132,8 +134,8 @@ final class JoinGroup {
     private @Nullable JoinGroupResponse joinInPlaceOf(Member old, ClassicGroup group, JoinCommand command,
             String memberId,
             DecisionBuilder<GroupRecord> decision) {
-        Member successor = new Member(memberId, old.instanceId(), command.client());
-        updateMember(successor, command);
+        Member successor = new Member(memberId, old.instanceId(), command.client(), command.settings())
+                .withAssignment(old.assignment()).with(old.isSynced() ? Member.Progress.SYNCED : Member.Progress.UNSYNCED);
         String oldLeaderId = group.leaderId();
         rebalance.replace(group, old, successor, decision);
         rebalance.renewSession(group, successor, decision);
@@ -141,7 +143,7 @@ final class JoinGroup {
             decision.append(group.toRecord(assignments(group), decision.at().epochMillis()));
             return respondInPlace(group, command, successor, requireNonNull(oldLeaderId));
         }
-        successor.waitForJoin(decision.at().request());
+        group.update(successor.withWaitingJoin(decision.at().request()));
         if (!group.is(GroupState.PREPARING_REBALANCE)) {
             rebalance.start(group, command.describe("static member " + old.instanceId() + " restarted"), decision);
         }
@@ -159,13 +161,12 @@ final class JoinGroup {
                 : response.toBuilder().leader(oldLeaderId).members(List.of()).build();
     }
 
-    private static void rejoin(Member member, JoinCommand command, DecisionBuilder<GroupRecord> decision) {
-        updateMember(member, command);
+    private static void rejoin(ClassicGroup group, Member member, JoinCommand command, DecisionBuilder<GroupRecord> decision) {
         if (member.isJoining()) {
             // The earlier request has probably lost its connection. If not, the member joins again with the same id.
             decision.reject(member.waitingJoin(), ErrorCode.REBALANCE_IN_PROGRESS);
         }
-        member.waitForJoin(decision.at().request());
+        group.update(member.with(command.settings()).withWaitingJoin(decision.at().request()));
     }
 
     private boolean hasRoom(ClassicGroup group, JoinCommand command) {
@@ -191,10 +192,6 @@ final class JoinGroup {
         rebalance.completeIfAllJoined(group, decision);
         return JoinGroupResponse.builder().errorCode(ErrorCode.GROUP_MAX_SIZE_REACHED.code()).protocolName(null)
                 .build();
-    }
-
-    private static void updateMember(Member member, JoinCommand command) {
-        member.update(command.rebalanceTimeoutMs(), command.sessionTimeoutMs(), command.protocols());
     }
 
     private static Map<String, BufferSlice> assignments(ClassicGroup group) {

@@ -1,6 +1,7 @@
 package dev.seedlog.group.classic;
 
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
@@ -26,8 +27,8 @@ final class LeaveGroup {
     Decision<GroupRecord, LeaveGroupResponse> decide(String groupId, List<LeaveGroupRequest.MemberIdentity> leavers,
             DecisionPoint at) {
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        ClassicGroup group = groups.draft(groupId, decision);
-        if (group == null || group.is(GroupState.DEAD)) {
+        ClassicGroup group = groups.putIfAccepted(ClassicGroup.require(groups, groupId).copy(), decision);
+        if ( group.is(GroupState.DEAD)) {
             throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
         List<LeaveGroupResponse.MemberResponse> responses = new ArrayList<>(leavers.size());

@@ -9,6 +9,7 @@ import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
@@ -83,7 +84,6 @@ final class Rebalance {
      * connection is closed, it may come back with another id, so the timeout is long but not unlimited.
      */
     void startNewMember(ClassicGroup group, Member member, DecisionBuilder<GroupRecord> decision) {
-        member.fresh(true);
         startSession(group, member, NEW_MEMBER_JOIN_TIMEOUT_MS, decision);
     }
 
@@ -95,7 +95,7 @@ final class Rebalance {
 
     /** Records a SyncGroup request. The timer for them stops when all members have sent one. */
     void synced(ClassicGroup group, Member member, DecisionBuilder<GroupRecord> decision) {
-        member.synced(true);
+        group.update(member.with(Member.Progress.SYNCED));
         if (group.allSynced()) {
             cancel(GroupTimer.sync(group), decision);
         }
@@ -104,17 +104,18 @@ final class Rebalance {
     /** Adds a member id that was sent to a client. It expires after the session timeout unless the client joins. */
     void addPendingMember(ClassicGroup group, String memberId, int sessionTimeoutMs,
             DecisionBuilder<GroupRecord> decision) {
-        group.pendingMembers().add(memberId);
+        group.addPendingMember(memberId);
         int timeoutMs = Math.max(1, sessionTimeoutMs);
         startTimer(GroupTimer.pendingMember(group, memberId), timeoutMs, decision, (draft, expired) -> {
-            draft.pendingMembers().remove(memberId);
+            draft.removePendingMember(memberId);
             completeIfAllJoined(draft, expired);
         });
     }
 
     /** Removes a member id that was sent to a client. */
     void removePendingMember(ClassicGroup group, String memberId, DecisionBuilder<GroupRecord> decision) {
-        if (group.pendingMembers().remove(memberId)) {
+        if (group.pendingMembers().contains(memberId)) {
+            group.removePendingMember(memberId);
             cancel(GroupTimer.pendingMember(group, memberId), decision);
         }
     }
@@ -130,8 +131,6 @@ final class Rebalance {
     void replace(ClassicGroup group, Member old, Member successor, DecisionBuilder<GroupRecord> decision) {
         cancel(GroupTimer.session(group, old.id()), decision);
         rejectWaiting(old, ErrorCode.FENCED_INSTANCE_ID, decision);
-        successor.assign(old.assignment());
-        successor.synced(old.synced());
         group.replace(old, successor);
     }
 
@@ -160,10 +159,10 @@ final class Rebalance {
             if (member.isSyncing()) {
                 // Members need not send heartbeats while a request waits.
                 renewSession(group, member, decision);
-                rejectSync(member, ErrorCode.REBALANCE_IN_PROGRESS, decision);
+                decision.reject(member.waitingSync(), ErrorCode.REBALANCE_IN_PROGRESS);
             }
             if (group.is(GroupState.COMPLETING_REBALANCE)) {
-                member.assign(BufferSlice.EMPTY);
+                group.update(member.withWaitingSync(DecisionPoint.NO_REQUEST).withAssignment(BufferSlice.EMPTY));
             }
         }
         cancel(GroupTimer.sync(group), decision);
@@ -201,7 +200,7 @@ final class Rebalance {
 
     private void complete(ClassicGroup group, DecisionBuilder<GroupRecord> decision) {
         cancel(GroupTimer.join(group), decision);
-        for (Member member : new ArrayList<>(group.members())) {
+        for (Member member : group.members()) {
             if (!member.isJoining() && member.instanceId() == null) {
                 group.addReason("member " + member.id() + " did not join in time");
                 remove(group, member, ErrorCode.UNKNOWN_MEMBER_ID, decision);
@@ -225,7 +224,7 @@ final class Rebalance {
             renewSession(group, member, decision);
             if (member.isJoining()) {
                 decision.respond(member.waitingJoin(), joinResponse(group, member));
-                member.waitForJoin(DecisionPoint.NO_REQUEST);
+                group.update(member.withWaitingJoin(DecisionPoint.NO_REQUEST));
             }
         }
     }
@@ -244,8 +243,8 @@ final class Rebalance {
     /** Removes the members that have not sent SyncGroup in time. */
     private void syncExpired(ClassicGroup group, DecisionBuilder<GroupRecord> decision) {
         int removed = 0;
-        for (Member member : new ArrayList<>(group.members())) {
-            if (!member.synced()) {
+        for (Member member : group.members()) {
+            if (!member.isSynced()) {
                 remove(group, member, ErrorCode.UNKNOWN_MEMBER_ID, decision);
                 removed++;
             }
@@ -260,7 +259,7 @@ final class Rebalance {
         if (member == null) {
             return;
         }
-        if (!member.fresh() && (member.isJoining() || member.isSyncing())) {
+        if (member.progress() != Member.Progress.NEW && (member.isJoining() || member.isSyncing())) {
             // The member need not send heartbeats while its request waits.
             renewSession(group, member, decision);
             return;
@@ -270,17 +269,11 @@ final class Rebalance {
     }
 
     private static void rejectWaiting(Member member, ErrorCode why, DecisionBuilder<GroupRecord> decision) {
-        rejectSync(member, why, decision);
-        if (member.isJoining()) {
-            decision.reject(member.waitingJoin(), why);
-            member.waitForJoin(DecisionPoint.NO_REQUEST);
-        }
-    }
-
-    private static void rejectSync(Member member, ErrorCode why, DecisionBuilder<GroupRecord> decision) {
         if (member.isSyncing()) {
             decision.reject(member.waitingSync(), why);
-            member.waitForSync(DecisionPoint.NO_REQUEST);
+        }
+        if (member.isJoining()) {
+            decision.reject(member.waitingJoin(), why);
         }
     }
 
@@ -293,9 +286,8 @@ final class Rebalance {
             BiConsumer<ClassicGroup, DecisionBuilder<GroupRecord>> onExpired) {
         long deadlineNanos = decision.at().nowNanos() + Nanos.ofMillis(timeoutMs);
         decision.change(() -> timers.start(timer, deadlineNanos, expired -> {
-            ClassicGroup draft = groups.draft(timer.groupId(), expired);
-            if (draft != null) {
-                onExpired.accept(draft, expired);
+            if (groups.find(timer.groupId()) instanceof ClassicGroup group) {
+                onExpired.accept(groups.putIfAccepted(group.copy(), expired), expired);
             }
         }));
     }

@@ -1,10 +1,9 @@
 package dev.seedlog.group.classic;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
@@ -35,10 +34,9 @@ final class SyncGroup {
      * own request, and for its commit.
      */
     Decision<GroupRecord, SyncGroupResponse> sync(SyncGroupRequest request, DecisionPoint at) {
-        String memberId = groups.require(request.groupId(), request.memberId(), request.groupInstanceId()).id();
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        ClassicGroup group = requireNonNull(groups.draft(request.groupId(), decision));
-        Member member = requireNonNull(group.member(memberId));
+        ClassicGroup group = groups.putIfAccepted(ClassicGroup.require(groups, request.groupId()).copy(), decision);
+        Member member = group.requireMember(request.memberId(), request.groupInstanceId());
         requireGeneration(group, request.generationId());
         requireProtocol(group.protocolType(), request.protocolType());
         requireProtocol(group.protocol(), request.protocolName());
@@ -49,8 +47,7 @@ final class SyncGroup {
                 if (member.isSyncing()) {
                     decision.reject(member.waitingSync(), ErrorCode.REBALANCE_IN_PROGRESS);
                 }
-                member.waitForSync(at.request());
-                member.synced(true);
+                group.update(member.withWaitingSync(at.request()).with(Member.Progress.SYNCED));
                 if (group.isLeader(member)) {
                     assign(group, request, decision);
                 }
@@ -67,8 +64,8 @@ final class SyncGroup {
 
     /** Decides on a heartbeat. It returns REBALANCE_IN_PROGRESS if the member has to join again. */
     Decision<GroupRecord, ErrorCode> heartbeat(HeartbeatRequest request, DecisionPoint at) {
-        Member member = groups.require(request.groupId(), request.memberId(), request.groupInstanceId());
-        ClassicGroup group = requireNonNull(groups.find(request.groupId()));
+        ClassicGroup group = ClassicGroup.require(groups, request.groupId());
+        Member member = group.requireMember(request.memberId(), request.groupInstanceId());
         if (group.is(GroupState.EMPTY)) {
             throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
@@ -87,12 +84,13 @@ final class SyncGroup {
         decision.append(group.toRecord(assignments, decision.at().epochMillis()));
         decision.change(metrics::rebalanceCompleted);
         for (Member member : group.members()) {
-            member.assign(assignments.getOrDefault(member.id(), BufferSlice.EMPTY));
+            Member assigned = member.withAssignment(assignments.getOrDefault(member.id(), BufferSlice.EMPTY))
+                    .withWaitingSync(DecisionPoint.NO_REQUEST);
+            group.update(assigned);
             if (member.isSyncing()) {
-                decision.respond(member.waitingSync(), Rebalance.syncResponse(group, member));
-                member.waitForSync(DecisionPoint.NO_REQUEST);
-                rebalance.renewSession(group, member, decision);
-                rebalance.synced(group, member, decision);
+                decision.respond(member.waitingSync(), Rebalance.syncResponse(group, assigned));
+                rebalance.renewSession(group, assigned, decision);
+                rebalance.synced(group, assigned, decision);
             }
         }
     }

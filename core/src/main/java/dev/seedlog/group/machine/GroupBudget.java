@@ -1,7 +1,8 @@
 package dev.seedlog.group.machine;
 
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.classic.ClassicGroups;
+import dev.seedlog.group.GroupStore;
+import dev.seedlog.group.Groups;
 import dev.seedlog.group.offsets.OffsetStore;
 import dev.seedlog.group.offsets.PendingOffsets;
 import dev.seedlog.machine.Decision;
@@ -11,14 +12,19 @@ import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the decisions of a {@link GroupMachine} against the limits for its groups and offsets. */
-record GroupBudget(ClassicGroups groups, OffsetStore offsets, EntrySizes sizes) {
+/**
+ * Checks the decisions of a {@link GroupMachine} against the limits for its groups and offsets.
+ *
+ * @param ofOffsets creates the group of an offset that has none
+ */
+record GroupBudget(GroupStore groups, Groups ofOffsets, OffsetStore offsets, EntrySizes sizes) {
 
     void admit(Decision<GroupRecord, ?> decision, @Nullable String user) {
         Growth growth = Growth.of(decision, this::growth);
         if (growth.isNewEntry() && !decision.records().isEmpty()
-                && decision.records().get(0).key() instanceof OffsetCommitKey first) {
-            growth = growth.plus(groups.growthByOffset(first.group()));
+                && decision.records().get(0).key() instanceof OffsetCommitKey first
+                && groups.find(first.group()) == null) {
+            growth = growth.plus(Growth.between(first.group(), 0, ofOffsets.newGroup(first.group(), 0).sizeBytes()));
         }
         sizes.admit(growth, user);
     }

@@ -1,12 +1,15 @@
 package dev.seedlog.group.machine;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
+import dev.seedlog.group.GroupEnv;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.classic.ClassicGroups;
-import dev.seedlog.group.classic.GroupEnv;
-import dev.seedlog.group.classic.JoinCommand;
-import dev.seedlog.group.classic.NameFilter;
+import dev.seedlog.group.GroupStore;
+import dev.seedlog.group.Groups;
+import dev.seedlog.group.NameFilter;
 import dev.seedlog.group.offsets.GroupExpiration;
 import dev.seedlog.group.offsets.OffsetCommit;
 import dev.seedlog.group.offsets.OffsetFetch;
@@ -21,17 +24,9 @@ import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.MachineTimers;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.coordinator.GroupMetadataKey;
-import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import dev.seedlog.wire.message.DeleteGroupsResponse;
-import dev.seedlog.wire.message.DescribeGroupsResponse;
-import dev.seedlog.wire.message.HeartbeatRequest;
-import dev.seedlog.wire.message.JoinGroupResponse;
-import dev.seedlog.wire.message.LeaveGroupRequest;
-import dev.seedlog.wire.message.LeaveGroupResponse;
 import dev.seedlog.wire.message.ListGroupsResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
@@ -39,18 +34,23 @@ import dev.seedlog.wire.message.OffsetDeleteRequest;
 import dev.seedlog.wire.message.OffsetDeleteResponse;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.OffsetFetchResponse;
-import dev.seedlog.wire.message.SyncGroupRequest;
-import dev.seedlog.wire.message.SyncGroupResponse;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The groups and committed offsets of a partition of {@code __consumer_offsets}, with a command for each API. */
+/**
+ * The groups and committed offsets of a partition of {@code __consumer_offsets}. It has a command for each API that all
+ * types of groups share, and {@link #of} leads to the others.
+ */
 public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     private final MachineTimers<GroupRecord> timers = new MachineTimers<>();
     private final EntrySizes sizes;
-    private final ClassicGroups groups;
+    private final GroupStore groups;
+    private final Map<GroupType, Groups> types = new EnumMap<>(GroupType.class);
     private final OffsetStore offsets;
     private final OffsetCommit offsetCommit;
     private final PendingOffsets pending;
@@ -69,38 +69,44 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
         offsets = new OffsetStore(sizes);
         pending = new PendingOffsets(sizes);
         offsetFetch = new OffsetFetch(offsets, pending);
-        groups = new ClassicGroups(config, env, timers, metrics, sizes);
+        groups = new GroupStore(sizes);
+        for (GroupType type : GroupType.values()) {
+            types.put(type, type.factory().create(config, env, groups, timers, metrics));
+        }
         offsetCommit = new OffsetCommit(config, metrics);
         expiration = new GroupExpiration(config, groups, offsets, pending, timers, metrics);
-        budget = new GroupBudget(groups, offsets, sizes);
+        budget = new GroupBudget(groups, of(GroupType.OF_OFFSETS), offsets, sizes);
     }
 
-    /** JoinGroup. The response waits for the next generation. */
-    public Command<GroupRecord, JoinGroupResponse> join(JoinCommand command) {
-        return at -> groups.join(command, at);
+    /** The groups of one type, for its own APIs. */
+    public <G extends Groups> G of(Class<G> type) {
+        return type.cast(first(type::isInstance));
     }
 
-    /** SyncGroup. The response waits until the assignment is committed. */
-    public Command<GroupRecord, SyncGroupResponse> sync(SyncGroupRequest request) {
-        return at -> groups.sync(request, at);
+    private Groups of(GroupType type) {
+        return requireNonNull(types.get(type));
     }
 
-    /** Heartbeat: NONE, or REBALANCE_IN_PROGRESS if the member has to join again. */
-    public Command<GroupRecord, ErrorCode> heartbeat(HeartbeatRequest request) {
-        return at -> groups.heartbeat(request, at);
+    /** The rules for a group, which need not exist. */
+    private Groups typeOf(String groupId) {
+        Group group = groups.find(groupId);
+        return group == null ? of(GroupType.OF_OFFSETS) : first(type -> type.typeName().equals(group.typeName()));
     }
 
-    /** LeaveGroup. */
-    public Command<GroupRecord, LeaveGroupResponse> leave(String groupId,
-            List<LeaveGroupRequest.MemberIdentity> leavers) {
-        return at -> groups.leave(groupId, leavers, at);
+    private Groups first(Predicate<Groups> isWanted) {
+        for (Groups type : types.values()) {
+            if (isWanted.test(type)) {
+                return type;
+            }
+        }
+        throw new IllegalArgumentException("a type of groups is missing in GroupType");
     }
 
     /** OffsetCommit with the semantics of a version. All topics in the request exist. */
     public Command<GroupRecord, OffsetCommitResponse> commit(OffsetCommitRequest request, short version) {
         return at -> {
             DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-            groups.requireCommitPermission(request, version, decision);
+            typeOf(request.groupId()).requireCommitPermission(request, version, decision);
             return offsetCommit.decide(request, null, decision);
         };
     }
@@ -109,7 +115,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     public Command<GroupRecord, OffsetCommitResponse> commitInTransaction(OffsetCommitRequest request,
             ProducerIdAndEpoch producer) {
         return at -> {
-            groups.requireTransactionalCommitPermission(request);
+            typeOf(request.groupId()).requireTransactionalCommitPermission(request);
             return offsetCommit.decide(request, producer, new DecisionBuilder<>(at));
         };
     }
@@ -122,16 +128,6 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     public Command<GroupRecord, OffsetFetchResponse.OffsetFetchResponseGroup> fetch(
             OffsetFetchRequest.OffsetFetchRequestGroup request, boolean requireStable) {
         return at -> Decision.read(offsetFetch.fetch(request, requireStable));
-    }
-
-    /**
-     * DescribeGroups for a group.
-     *
-     * @param knowsNotFound whether the client's version has the error for a missing group
-     */
-    public Command<GroupRecord, DescribeGroupsResponse.DescribedGroup> describe(String groupId,
-            boolean knowsNotFound) {
-        return at -> Decision.read(groups.describe(groupId, knowsNotFound));
     }
 
     /** ListGroups. */
@@ -151,7 +147,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     /** The state of each group, for metrics. */
     public List<String> groupStates() {
-        return groups.states();
+        return groups.all().stream().map(Group::stateName).toList();
     }
 
     /** Passes on all committed offsets, for metrics. */
@@ -181,22 +177,20 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 
     @Override
     public void apply(GroupRecord record, long offset) {
-        switch (record.type()) {
-            case OFFSET_COMMIT -> {
-                OffsetCommitKey key = (OffsetCommitKey) record.key();
-                OffsetCommitValue value = (OffsetCommitValue) record.value();
-                if (record.producer() == null || value == null) {
-                    commit(key, value, offset);
-                } else {
-                    // The group exists from now on, as in Kafka, and can be deleted before the transaction ends.
-                    groups.offsetCommitted(key.group(), value.commitTimestamp());
-                    pending.add(record.producer().id(), new PendingOffsets.Pending(key, value, offset));
-                }
-            }
-            case GROUP_METADATA ->
-                    groups.apply((GroupMetadataKey) record.key(), (GroupMetadataValue) record.value());
-            default -> {
-            }
+        if (!(record.key() instanceof OffsetCommitKey key)) {
+            of(requireNonNull(GroupType.owning(record.type()))).apply(record);
+        } else if (record.producer() != null && record.value() instanceof OffsetCommitValue value) {
+            // The group exists from now on, as in Kafka, and can be deleted before the transaction ends.
+            createIfAbsent(key.group(), value.commitTimestamp());
+            pending.add(record.producer().id(), new PendingOffsets.Pending(key, value, offset));
+        } else {
+            commit(key, (OffsetCommitValue) record.value(), offset);
+        }
+    }
+
+    private void createIfAbsent(String groupId, long nowMs) {
+        if (groups.find(groupId) == null) {
+            groups.put(of(GroupType.OF_OFFSETS).newGroup(groupId, nowMs));
         }
     }
 
@@ -205,7 +199,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
         offsets.apply(key, value);
         pending.supersede(key, recordOffset);
         if (value != null) {
-            groups.offsetCommitted(key.group(), value.commitTimestamp());
+            createIfAbsent(key.group(), value.commitTimestamp());
         }
     }
 
@@ -221,7 +215,7 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     @Override
     public Decision<GroupRecord, ?> activate(DecisionPoint at) {
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        groups.activate(decision);
+        groups.all().forEach(group -> typeOf(group.id()).activate(group.id(), decision));
         expiration.startChecks(decision);
         return decision.unasked();
     }

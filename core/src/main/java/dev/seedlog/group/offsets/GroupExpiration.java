@@ -9,7 +9,7 @@ import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.Groups;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
@@ -37,14 +37,14 @@ import org.jspecify.annotations.Nullable;
 public final class GroupExpiration {
 
     private final GroupConfig config;
-    private final Groups groups;
+    private final GroupStore groups;
     private final OffsetStore offsets;
     private final PendingOffsets pending;
     private final MachineTimers<GroupRecord> timers;
     private final GroupCoordinatorMetrics metrics;
 
     /** Creates it for the groups and offsets of a coordinator. */
-    public GroupExpiration(GroupConfig config, Groups groups, OffsetStore offsets, PendingOffsets pending,
+    public GroupExpiration(GroupConfig config, GroupStore groups, OffsetStore offsets, PendingOffsets pending,
             MachineTimers<GroupRecord> timers, GroupCoordinatorMetrics metrics) {
         this.pending = pending;
         this.config = config;

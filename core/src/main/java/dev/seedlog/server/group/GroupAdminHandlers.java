@@ -2,7 +2,8 @@ package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.classic.NameFilter;
+import dev.seedlog.group.NameFilter;
+import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -50,7 +51,7 @@ public final class GroupAdminHandlers {
                             .errorCode(rejection.error().code()).build());
             boolean knowsNotFound = context.version() >= FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND;
             coordinators.submit(groupId,
-                    groups -> ResultCollector.charged(context, groups.describe(groupId, knowsNotFound)), reply);
+                    groups -> ResultCollector.charged(context, groups.of(ClassicGroups.class).describe(groupId, knowsNotFound)), reply);
         }
         responses.allAsked();
     }

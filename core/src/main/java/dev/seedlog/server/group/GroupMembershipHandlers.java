@@ -1,8 +1,9 @@
 package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.classic.ClientIdentity;
+import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
@@ -70,7 +71,7 @@ public final class GroupMembershipHandlers {
         });
         String clientId = context.clientId() == null ? "" : context.clientId();
         ClientIdentity client = new ClientIdentity(clientId, "/" + context.connection().remote().host());
-        submit(request.groupId(), groups -> groups.join(new JoinCommand(request, context.version(), client))
+        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).join(new JoinCommand(request, context.version(), client))
                 .by(context.client().user()), ifStillGranted(context, request.groupId(), reply));
     }
 
@@ -86,7 +87,7 @@ public final class GroupMembershipHandlers {
             reply.reject(Rejection.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             return;
         }
-        submit(request.groupId(), groups -> groups.sync(request).by(context.client().user()),
+        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).sync(request).by(context.client().user()),
                 ifStillGranted(context, request.groupId(), reply));
     }
 
@@ -124,7 +125,7 @@ public final class GroupMembershipHandlers {
                 respond(error);
             }
         });
-        submit(request.groupId(), groups -> groups.heartbeat(request), reply);
+        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).heartbeat(request), reply);
     }
 
     void leave(RequestContext context, LeaveGroupRequest request) {
@@ -147,7 +148,7 @@ public final class GroupMembershipHandlers {
                 }
             }
         });
-        submit(request.groupId(), groups -> groups.leave(request.groupId(), leavers), reply);
+        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).leave(request.groupId(), leavers), reply);
     }
 
     /** The group does not exist, so each member gets UNKNOWN_MEMBER_ID. */

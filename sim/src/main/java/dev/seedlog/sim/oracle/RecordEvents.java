@@ -9,7 +9,7 @@ import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.GroupRecordCodec;
+import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.record.ControlRecordType;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.report.Note;

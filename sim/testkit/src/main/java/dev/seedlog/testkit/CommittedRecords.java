@@ -5,7 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.GroupRecordCodec;
+import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.HeaderCursor;

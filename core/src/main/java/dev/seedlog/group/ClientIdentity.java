@@ -1,4 +1,4 @@
-package dev.seedlog.group.classic;
+package dev.seedlog.group;
 
 /**
  * The client of a member, for DescribeGroups.

@@ -1,4 +1,4 @@
-package dev.seedlog.group.classic;
+package dev.seedlog.group;
 
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +15,7 @@ public final class NameFilter {
         wanted.forEach(name -> names.add(name.toLowerCase(Locale.ROOT)));
     }
 
-    boolean accepts(String name) {
+    public boolean accepts(String name) {
         return names.isEmpty() || names.contains(name.toLowerCase(Locale.ROOT));
     }
 }

@@ -1,4 +1,4 @@
-package dev.seedlog.group.classic;
+package dev.seedlog.group;
 
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;

@@ -1,6 +1,7 @@
-package dev.seedlog.group;
+package dev.seedlog.group.machine;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.group.GroupRecord;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.wire.WireReader;
@@ -33,7 +34,7 @@ public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
             // Types 0 and 1 have the same key; Kafka only writes 1.
             type = CoordinatorRecordType.OFFSET_COMMIT;
         }
-        if (type != CoordinatorRecordType.OFFSET_COMMIT && type != CoordinatorRecordType.GROUP_METADATA) {
+        if (type == null || type != CoordinatorRecordType.OFFSET_COMMIT && GroupType.owning(type) == null) {
             return null;
         }
         var readKey = type.readKey(in);

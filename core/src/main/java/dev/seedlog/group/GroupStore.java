@@ -1,0 +1,83 @@
+package dev.seedlog.group;
+
+import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.EntrySizes;
+import dev.seedlog.machine.Growth;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ListGroupsResponse;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The groups of a coordinator, of all types. An id belongs to one type at a time. */
+public final class GroupStore {
+
+    private final Map<String, Group> byId = new LinkedHashMap<>();
+    private final EntrySizes sizes;
+
+    /** Creates it without groups. Each change is counted in {@code sizes}. */
+    public GroupStore(EntrySizes sizes) {
+        this.sizes = sizes;
+    }
+
+    public @Nullable Group find(String groupId) {
+        return byId.get(groupId);
+    }
+
+    /**
+     * The group that a request of one type names.
+     *
+     * @throws RejectedException with GROUP_ID_NOT_FOUND if it has another type
+     */
+    public <G extends Group> @Nullable G find(String groupId, Class<G> type) {
+        Group group = byId.get(groupId);
+        if (group != null && !type.isInstance(group)) {
+            throw new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND,
+                    "Group " + groupId + " is a " + group.typeName() + " group.");
+        }
+        return type.cast(group);
+    }
+
+    /** All groups, in the order in which they were created. */
+    public Collection<Group> all() {
+        return byId.values();
+    }
+
+    /** Adds or replaces a group. It must not change afterwards, because its size is counted now. */
+    public void put(Group group) {
+        sizes.add(group.id(), group.sizeBytes() - sizeBytes(byId.put(group.id(), group)));
+    }
+
+    /** Puts a draft when a decision is appended. The decision may change the draft until then. */
+    public <G extends Group> G putIfAccepted(G draft, DecisionBuilder<GroupRecord> decision) {
+        decision.change(() -> Growth.between(draft.id(), sizeBytes(byId.get(draft.id())), draft.sizeBytes()),
+                () -> put(draft));
+        return draft;
+    }
+
+    public void remove(String groupId) {
+        sizes.add(groupId, -sizeBytes(byId.remove(groupId)));
+    }
+
+    /** Removes all groups. The caller clears their sizes. */
+    public void clear() {
+        byId.clear();
+    }
+
+    /** The groups for ListGroups. */
+    public List<ListGroupsResponse.ListedGroup> list(NameFilter states, NameFilter types) {
+        return all().stream().filter(group -> types.accepts(group.typeName()) && states.accepts(group.stateName()))
+                .map(group -> ListGroupsResponse.ListedGroup.builder().groupId(group.id())
+                        .protocolType(Objects.requireNonNullElse(group.protocolType(), ""))
+                        .groupState(group.stateName()).groupType(group.typeName()).build())
+                .toList();
+    }
+
+    private static long sizeBytes(@Nullable Group group) {
+        return group == null ? 0 : group.sizeBytes();
+    }
+}
