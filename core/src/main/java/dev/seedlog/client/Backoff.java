@@ -3,7 +3,7 @@ package dev.seedlog.client;
 import dev.seedlog.env.RandomSource;
 
 /** Exponential backoff: each failure doubles the delay, up to a limit, with 20% jitter. */
-final class Backoff {
+public final class Backoff {
 
     private static final int JITTER_PERCENT = 20;
     private static final int PERCENT = 100;
@@ -13,7 +13,7 @@ final class Backoff {
     private final long maxNanos;
     private long nextNanos;
 
-    Backoff(RandomSource random, ClientSettings settings) {
+    public Backoff(RandomSource random, ClientSettings settings) {
         this.random = random;
         this.minNanos = settings.minBackoffNanos();
         this.maxNanos = settings.maxBackoffNanos();
@@ -21,7 +21,7 @@ final class Backoff {
     }
 
     /** The delay after another failure. */
-    long next() {
+    public long next() {
         long wait = nextNanos;
         nextNanos = Math.min(maxNanos, 2 * nextNanos);
         int percent = PERCENT - JITTER_PERCENT + random.nextInt(2 * JITTER_PERCENT + 1);

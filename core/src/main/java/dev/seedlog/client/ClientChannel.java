@@ -94,7 +94,7 @@ public final class ClientChannel {
     }
 
     /** Whether a connection has failed, and no later one is ready yet. */
-    boolean isDisconnected() {
+    public boolean isDisconnected() {
         return !ready() && (state == ChannelState.WAITING || connections > 1);
     }
 
@@ -128,7 +128,7 @@ public final class ClientChannel {
     }
 
     /** Sends a request in the given version; -1 stands for an API that the broker does not serve. */
-    boolean send(Api api, short version, WireMessage request, ResponseHandler handler) {
+    public boolean send(Api api, short version, WireMessage request, ResponseHandler handler) {
         return send(api, version, request, 0, handler);
     }
 

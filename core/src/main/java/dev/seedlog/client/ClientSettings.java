@@ -27,7 +27,7 @@ public record ClientSettings(String clientId, long requestTimeoutNanos, long min
     }
 
     /** The highest version of an API that this client uses. */
-    short highestVersion(Api api) {
+    public short highestVersion(Api api) {
         return highestVersions.getOrDefault(api, api.highestVersion());
     }
 }

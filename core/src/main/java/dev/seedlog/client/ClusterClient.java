@@ -12,8 +12,11 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.ResponseHandler;
+import dev.seedlog.wire.message.MetadataRequest;
+import dev.seedlog.wire.message.MetadataRequest.MetadataRequestTopic;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -120,7 +123,7 @@ public final class ClusterClient {
      * @param address the leader's address; null if the response has none
      * @return true if the leader is new, so that the request can be sent there at once
      */
-    boolean learnLeader(TopicPartition partition, ClusterView.Leader leader, @Nullable HostPort address) {
+    public boolean learnLeader(TopicPartition partition, ClusterView.Leader leader, @Nullable HostPort address) {
         return view.learnLeader(partition, leader, address);
     }
 
@@ -139,12 +142,12 @@ public final class ClusterClient {
     }
 
     /** Whether metadata contains the broker. */
-    boolean knowsBroker(int nodeId) {
+    public boolean knowsBroker(int nodeId) {
         return view.broker(nodeId) != null;
     }
 
     /** The channel to a broker. If it is not ready, returns null and connects. */
-    @Nullable ClientChannel brokerChannel(int nodeId) {
+    public @Nullable ClientChannel brokerChannel(int nodeId) {
         ClientChannel channel = channel(requireNonNull(view.broker(nodeId)));
         return channel.ready() ? channel : null;
     }
@@ -177,7 +180,7 @@ public final class ClusterClient {
     }
 
     /** Adds a task that runs at the end of each turn, before the requests are sent. */
-    void atEndOfTurn(Runnable task) {
+    public void atEndOfTurn(Runnable task) {
         turnEnds.add(task);
     }
 
@@ -196,7 +199,7 @@ public final class ClusterClient {
     }
 
     /** The channel to an address, ready or not. */
-    ClientChannel channel(HostPort address) {
+    public ClientChannel channel(HostPort address) {
         ClientChannel channel = channels.get(address);
         if (channel == null) {
             channel = new ClientChannel(env, buffers, address, settings, new Watch());
@@ -210,7 +213,7 @@ public final class ClusterClient {
         if (asking || channel == null) {
             return;
         }
-        asking = channel.send(Api.METADATA, MetadataCalls.request(topics), new Receiver());
+        asking = channel.send(Api.METADATA, metadataRequest(topics), new Receiver());
     }
 
     private void learn(MetadataResponse response) {
@@ -284,5 +287,11 @@ public final class ClusterClient {
             // The disconnected broker may have lost its leaderships.
             requestMetadata();
         }
+    }
+
+    /** A request for some topics, or with null for all. It creates none. */
+    public static MetadataRequest metadataRequest(@Nullable Collection<String> topics) {
+        return MetadataRequest.builder().allowAutoTopicCreation(false).topics(topics == null ? null
+                : topics.stream().map(topic -> MetadataRequestTopic.builder().name(topic).build()).toList()).build();
     }
 }

@@ -37,7 +37,7 @@ public final class ClusterView {
     public record Leader(int nodeId, int epoch) {
     }
 
-    ClusterView() {
+    public ClusterView() {
     }
 
     /** The address of a broker. */
@@ -66,7 +66,7 @@ public final class ClusterView {
     }
 
     /** The finalized features in the newest known epoch. */
-    FinalizedFeatures features() {
+    public FinalizedFeatures features() {
         return features;
     }
 
@@ -83,13 +83,13 @@ public final class ClusterView {
     }
 
     /** The newest known leader epoch of a partition, or -1. */
-    int leaderEpoch(TopicPartition partition) {
+    public int leaderEpoch(TopicPartition partition) {
         Leader leader = leaders.get(partition);
         return leader == null ? NO_EPOCH : leader.epoch();
     }
 
     /** Records a newer leader epoch that another response contained. Leaders of earlier epochs are no longer used. */
-    void updateLeaderEpoch(TopicPartition partition, int epoch) {
+    public void updateLeaderEpoch(TopicPartition partition, int epoch) {
         Leader before = leaders.get(partition);
         if (before != null && before.epoch() < epoch) {
             leaders.put(partition, new Leader(NO_LEADER, epoch));

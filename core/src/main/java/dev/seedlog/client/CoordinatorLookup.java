@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the coordinator of a group or of a transactional id, and connects to it. */
-final class CoordinatorLookup {
+public final class CoordinatorLookup {
 
     /** The first version of FindCoordinator that takes several groups. */
     private static final short FIRST_VERSION_OF_LISTS = 4;
@@ -30,7 +30,7 @@ final class CoordinatorLookup {
     private boolean asking;
 
     /** The type of a coordinator's key. */
-    enum KeyType {
+    public enum KeyType {
         /** A group id. */
         GROUP(0),
         /** A transactional id. */
@@ -44,7 +44,7 @@ final class CoordinatorLookup {
     }
 
     /** Callbacks of the search. */
-    interface Listener {
+    public interface Listener {
 
         /** The coordinator may be known now. */
         void onProgress();
@@ -54,11 +54,12 @@ final class CoordinatorLookup {
     }
 
     /** A lookup of a group's coordinator. */
-    CoordinatorLookup(ShardEnv env, ClusterClient cluster, String groupId, long retryBackoffNanos, Listener listener) {
+    public CoordinatorLookup(ShardEnv env, ClusterClient cluster, String groupId, long retryBackoffNanos,
+            Listener listener) {
         this(env, cluster, KeyType.GROUP, groupId, retryBackoffNanos, listener);
     }
 
-    CoordinatorLookup(ShardEnv env, ClusterClient cluster, KeyType keyType, String key, long retryBackoffNanos,
+    public CoordinatorLookup(ShardEnv env, ClusterClient cluster, KeyType keyType, String key, long retryBackoffNanos,
             Listener listener) {
         this.cluster = cluster;
         this.keyType = keyType;
@@ -69,7 +70,7 @@ final class CoordinatorLookup {
     }
 
     /** The channel to the coordinator. If it is not ready, returns null and connects or sends FindCoordinator. */
-    @Nullable ClientChannel channel() {
+    public @Nullable ClientChannel channel() {
         if (address == null) {
             ask();
             return null;
@@ -78,11 +79,11 @@ final class CoordinatorLookup {
     }
 
     /** Forgets the coordinator after an error or a disconnect, and searches again. */
-    void invalidate() {
+    public void invalidate() {
         address = null;
     }
 
-    void stop() {
+    public void stop() {
         retry.stop();
     }
 

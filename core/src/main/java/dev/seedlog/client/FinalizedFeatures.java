@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param epoch the epoch, which rises with every change; -1 if it is unknown
  * @param levels the level of each feature; features at level 0 are absent
  */
-record FinalizedFeatures(long epoch, Map<String, Short> levels) {
+public record FinalizedFeatures(long epoch, Map<String, Short> levels) {
 
     static final FinalizedFeatures UNKNOWN = new FinalizedFeatures(-1, Collections.emptyMap());
 
@@ -24,7 +24,7 @@ record FinalizedFeatures(long epoch, Map<String, Short> levels) {
         return new FinalizedFeatures(response.finalizedFeaturesEpoch(), levels);
     }
 
-    short level(String feature) {
+    public short level(String feature) {
         return levels.getOrDefault(feature, (short) 0);
     }
 }

@@ -6,9 +6,8 @@
  * delays no heartbeat. The clients distinguish requests that certainly had no effect from those that may have had one.
  * They address topics by id: records for a deleted topic never reach a new topic of the same name.
  *
- * <p>{@code TransactionalProducer} sends in transactions. {@code ConsumeTransformProduce} transforms records from
- * topic to topic exactly once. {@code Partitioner} and {@code RangeConsumer} are the logic of the commands {@code
- * produce} and {@code consume}.
+ * <p>This package has the connections and the metadata. The clients are in {@code produce}, {@code fetch}, {@code
+ * group}, {@code txn} and {@code admin}.
  */
 @NullMarked
 package dev.seedlog.client;

@@ -164,8 +164,9 @@ final class Participant {
     }
 
     Recorder<ErrorCode> beating() {
-        return story.submit(groups -> groups.of(ClassicGroups.class).heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
-                .memberId(memberId).groupInstanceId(instanceId).generationId(generation).build()));
+        return story.submit(
+                groups -> groups.of(ClassicGroups.class).heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
+                        .memberId(memberId).groupInstanceId(instanceId).generationId(generation).build()));
     }
 
     static ErrorCode heartbeatError(Recorder<ErrorCode> reply) {
@@ -185,9 +186,11 @@ final class Participant {
     }
 
     Recorder<LeaveGroupResponse> leaving(String asMember, String asInstance) {
-        Recorder<LeaveGroupResponse> reply = story.submit(groups -> groups.of(ClassicGroups.class).leave(GroupStory.GROUP,
-                List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(asMember).groupInstanceId(asInstance)
-                        .build())));
+        Recorder<LeaveGroupResponse> reply =
+                story.submit(groups -> groups.of(ClassicGroups.class).leave(GroupStory.GROUP,
+                        List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(asMember)
+                                .groupInstanceId(asInstance)
+                                .build())));
         story.settle();
         return reply;
     }

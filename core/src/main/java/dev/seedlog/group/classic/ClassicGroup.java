@@ -77,7 +77,8 @@ final class ClassicGroup implements Group {
 
     /** The store of offsets has another copy of the id. */
     private long sizeWithoutPendingMembersBytes() {
-        return OVERHEAD_BYTES + 2 * StateBudget.sizeBytes(id) + StateBudget.sizeBytes(protocolType) + members.sizeBytes();
+        return OVERHEAD_BYTES + 2 * StateBudget.sizeBytes(id) + StateBudget.sizeBytes(protocolType)
+                + members.sizeBytes();
     }
 
     /** An independent copy to decide on, in constant time. */
@@ -270,7 +271,8 @@ final class ClassicGroup implements Group {
 
     private void setPendingMembers(TreePSet<String> next, String changedId) {
         pendingSizeBytes +=
-                (next.size() - pendingMembers.size()) * (PENDING_MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(changedId));
+                (next.size() - pendingMembers.size())
+                        * (PENDING_MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(changedId));
         pendingMembers = next;
     }
 
@@ -427,7 +429,8 @@ final class ClassicGroup implements Group {
         // Version 0 of the value has a single timeout.
         int rebalanceTimeoutMs = kept.rebalanceTimeout() < 0 ? kept.sessionTimeout() : kept.rebalanceTimeout();
         if (known != null && known.hasMetadata(protocol, kept.subscription())
-                && known.sessionTimeoutMs() == kept.sessionTimeout() && known.rebalanceTimeoutMs() == rebalanceTimeoutMs) {
+                && known.sessionTimeoutMs() == kept.sessionTimeout()
+                && known.rebalanceTimeoutMs() == rebalanceTimeoutMs) {
             return known;
         }
         Member.Settings settings = new Member.Settings(rebalanceTimeoutMs, kept.sessionTimeout(),

@@ -121,7 +121,8 @@ public final class ClassicGroups implements Groups {
         String groupId = ((GroupMetadataKey) record.key()).group();
         ClassicGroup known = groups.find(groupId) instanceof ClassicGroup classic ? classic : null;
         if (record.value() instanceof GroupMetadataValue value) {
-            ClassicGroup group = known == null ? new ClassicGroup(groupId, value.currentStateTimestamp()) : known.copy();
+            ClassicGroup group =
+                    known == null ? new ClassicGroup(groupId, value.currentStateTimestamp()) : known.copy();
             group.install(value);
             groups.put(group);
         } else if (known != null) {

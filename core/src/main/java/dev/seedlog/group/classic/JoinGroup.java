@@ -135,7 +135,8 @@ final class JoinGroup {
             String memberId,
             DecisionBuilder<GroupRecord> decision) {
         Member successor = new Member(memberId, old.instanceId(), command.client(), command.settings())
-                .withAssignment(old.assignment()).with(old.isSynced() ? Member.Progress.SYNCED : Member.Progress.UNSYNCED);
+                .withAssignment(old.assignment())
+                .with(old.isSynced() ? Member.Progress.SYNCED : Member.Progress.UNSYNCED);
         String oldLeaderId = group.leaderId();
         rebalance.replace(group, old, successor, decision);
         rebalance.renewSession(group, successor, decision);
@@ -161,7 +162,8 @@ final class JoinGroup {
                 : response.toBuilder().leader(oldLeaderId).members(List.of()).build();
     }
 
-    private static void rejoin(ClassicGroup group, Member member, JoinCommand command, DecisionBuilder<GroupRecord> decision) {
+    private static void rejoin(ClassicGroup group, Member member, JoinCommand command,
+            DecisionBuilder<GroupRecord> decision) {
         if (member.isJoining()) {
             // The earlier request has probably lost its connection. If not, the member joins again with the same id.
             decision.reject(member.waitingJoin(), ErrorCode.REBALANCE_IN_PROGRESS);

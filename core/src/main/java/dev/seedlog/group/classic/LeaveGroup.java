@@ -28,7 +28,7 @@ final class LeaveGroup {
             DecisionPoint at) {
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         ClassicGroup group = groups.putIfAccepted(ClassicGroup.require(groups, groupId).copy(), decision);
-        if ( group.is(GroupState.DEAD)) {
+        if (group.is(GroupState.DEAD)) {
             throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
         }
         List<LeaveGroupResponse.MemberResponse> responses = new ArrayList<>(leavers.size());

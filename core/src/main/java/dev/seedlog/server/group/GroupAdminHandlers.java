@@ -51,7 +51,9 @@ public final class GroupAdminHandlers {
                             .errorCode(rejection.error().code()).build());
             boolean knowsNotFound = context.version() >= FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND;
             coordinators.submit(groupId,
-                    groups -> ResultCollector.charged(context, groups.of(ClassicGroups.class).describe(groupId, knowsNotFound)), reply);
+                    groups -> ResultCollector.charged(context,
+                            groups.of(ClassicGroups.class).describe(groupId, knowsNotFound)),
+                    reply);
         }
         responses.allAsked();
     }

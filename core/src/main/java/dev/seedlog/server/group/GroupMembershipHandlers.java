@@ -71,8 +71,10 @@ public final class GroupMembershipHandlers {
         });
         String clientId = context.clientId() == null ? "" : context.clientId();
         ClientIdentity client = new ClientIdentity(clientId, "/" + context.connection().remote().host());
-        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).join(new JoinCommand(request, context.version(), client))
-                .by(context.client().user()), ifStillGranted(context, request.groupId(), reply));
+        submit(request.groupId(),
+                groups -> groups.of(ClassicGroups.class).join(new JoinCommand(request, context.version(), client))
+                        .by(context.client().user()),
+                ifStillGranted(context, request.groupId(), reply));
     }
 
     void sync(RequestContext context, SyncGroupRequest request) {

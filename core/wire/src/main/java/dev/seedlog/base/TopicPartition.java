@@ -1,5 +1,10 @@
 package dev.seedlog.base;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * A partition of a topic.
  *
@@ -24,5 +29,14 @@ public record TopicPartition(String topic, int partition) implements Comparable<
     @Override
     public String toString() {
         return topic + "-" + partition;
+    }
+
+    /** The partition numbers of each topic, in the order of the topics' names. */
+    public static Map<String, List<Integer>> byTopic(Iterable<TopicPartition> partitions) {
+        Map<String, List<Integer>> byTopic = new TreeMap<>();
+        for (TopicPartition partition : partitions) {
+            byTopic.computeIfAbsent(partition.topic(), unseen -> new ArrayList<>()).add(partition.partition());
+        }
+        return byTopic;
     }
 }

@@ -1,7 +1,7 @@
 package dev.seedlog.cli;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.client.ClassWarmUp;
+import dev.seedlog.client.warmup.ClassWarmUp;
 import dev.seedlog.real.NodeListener;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;

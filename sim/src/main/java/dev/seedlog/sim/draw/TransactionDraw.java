@@ -1,12 +1,12 @@
 package dev.seedlog.sim.draw;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.ConsumeTransformProduce;
-import dev.seedlog.client.FetcherSettings;
-import dev.seedlog.client.GroupProtocol;
-import dev.seedlog.client.GroupSettings;
-import dev.seedlog.client.ProducerSettings;
-import dev.seedlog.client.TransactionSettings;
+import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupProtocol;
+import dev.seedlog.client.group.GroupSettings;
+import dev.seedlog.client.produce.ProducerSettings;
+import dev.seedlog.client.txn.ConsumeTransformProduce;
+import dev.seedlog.client.txn.TransactionSettings;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;

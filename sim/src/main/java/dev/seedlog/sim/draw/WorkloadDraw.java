@@ -3,10 +3,10 @@ package dev.seedlog.sim.draw;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.FetcherSettings;
-import dev.seedlog.client.GroupProtocol;
-import dev.seedlog.client.GroupSettings;
-import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupProtocol;
+import dev.seedlog.client.group.GroupSettings;
+import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.record.Compression;
 import dev.seedlog.sim.workload.history.RegisterOp;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.scenario;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.FeatureCalls;
+import dev.seedlog.client.admin.FeatureCalls;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.driver.SimulatedCluster;

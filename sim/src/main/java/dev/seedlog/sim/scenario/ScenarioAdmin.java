@@ -1,7 +1,7 @@
 package dev.seedlog.sim.scenario;
 
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.workload.admin.CommandedAdmin;
 import dev.seedlog.wire.ErrorCode;

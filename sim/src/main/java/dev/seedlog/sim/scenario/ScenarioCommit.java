@@ -1,8 +1,8 @@
 package dev.seedlog.sim.scenario;
 
-import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.admin.AdminListener;
+import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.workload.admin.CommandedAdmin;
 import dev.seedlog.wire.ErrorCode;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.scenario;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 

@@ -2,10 +2,10 @@ package dev.seedlog.sim.scenario;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.ConfigCalls;
-import dev.seedlog.client.PlacementCalls;
-import dev.seedlog.client.RecordCalls;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.sim.driver.SimulatedNode;

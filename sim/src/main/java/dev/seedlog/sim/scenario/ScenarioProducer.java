@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.workload.partition.CommandedProducer;
 import dev.seedlog.simworld.SimNode;

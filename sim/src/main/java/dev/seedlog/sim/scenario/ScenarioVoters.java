@@ -3,10 +3,10 @@ package dev.seedlog.sim.scenario;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.QuorumCalls;
-import dev.seedlog.client.QuorumCalls.Quorum;
-import dev.seedlog.client.QuorumCalls.Replica;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.QuorumCalls;
+import dev.seedlog.client.admin.QuorumCalls.Quorum;
+import dev.seedlog.client.admin.QuorumCalls.Replica;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.client.ClassWarmUp;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.TopicCalls;
+import dev.seedlog.client.warmup.ClassWarmUp;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.simworld.SimNode;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.ProducerSession;
-import dev.seedlog.client.TransactionalProducerState;
+import dev.seedlog.client.produce.ProducerSession;
+import dev.seedlog.client.txn.TransactionalProducerState;
 import dev.seedlog.sim.client.TransactionFixture.Reader;
 import dev.seedlog.sim.client.TransactionFixture.Writer;
 import dev.seedlog.wire.ErrorCode;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.client;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClusterClient;
-import dev.seedlog.client.ProducerSession;
+import dev.seedlog.client.produce.ProducerSession;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Timer;

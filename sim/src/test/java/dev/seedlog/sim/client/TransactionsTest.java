@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.GroupCalls;
-import dev.seedlog.client.ProducerSession;
-import dev.seedlog.client.TopicCalls;
-import dev.seedlog.client.TransactionalProducerState;
+import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.TopicCalls;
+import dev.seedlog.client.produce.ProducerSession;
+import dev.seedlog.client.txn.TransactionalProducerState;
 import dev.seedlog.sim.client.TransactionFixture.Reader;
 import dev.seedlog.sim.client.TransactionFixture.Writer;
 import dev.seedlog.wire.ErrorCode;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.ClassWarmUp;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.warmup.ClassWarmUp;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.report.Violation;

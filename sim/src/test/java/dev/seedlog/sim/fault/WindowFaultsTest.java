@@ -3,7 +3,7 @@ package dev.seedlog.sim.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.Window;

@@ -29,7 +29,7 @@ enum CheckBug {
             Bug.in("replica.leader.PartitionLeader", "append/3", PlantedBugs.RejectedAfterAll.class)),
     /** Some records are returned twice, in different responses. */
     READ_TWICE("nonmonotonic-poll", VerdictOfSeed.NONE,
-            Bug.in("client.FetchDecoder", "decode/3", PlantedBugs.OneBack.class)),
+            Bug.in("client.fetch.FetchDecoder", "decode/3", PlantedBugs.OneBack.class)),
     /** Some fetches at the log end offset get OFFSET_OUT_OF_RANGE. */
     TAIL_UNKNOWN("offset-out-of-range", VerdictOfSeed.NONE,
             Bug.in("replica.served.ServedPartition", "read/4", PlantedBugs.TailUnknown.class)),
@@ -70,7 +70,7 @@ enum CheckBug {
     STRANGERS_COMMIT("nonmonotonic-commit", "client-pause", SingleFaultBug.STRANGERS_COMMIT.bug()),
     /** One of two members gets partitions that the other one has, too. */
     ONE_OF_TWO_GETS_ALL("group-overlap", VerdictOfSeed.NONE,
-            Bug.in("client.RangeAssignor", "assign/2", PlantedClientBugs.LastOfTwoGetsAll.class)),
+            Bug.in("client.group.RangeAssignor", "assign/2", PlantedClientBugs.LastOfTwoGetsAll.class)),
     /** Some acknowledged offset commits are lost. */
     SOME_COMMITS_FORGOTTEN("lost-commit", VerdictOfSeed.NONE,
             Bug.in("group.offsets.OffsetStore", "apply/2", PlantedBugs.SomeCommitsForgotten.class)),
@@ -82,16 +82,16 @@ enum CheckBug {
             Bug.in("group.classic.ClassicGroup", "accepts/2", PlantedBugs.NotInTheSecond.class)),
     /** A new batch is sent before a batch that has to be retried. */
     NEW_BEFORE_RETRIED("nonmonotonic-send", "half-open",
-            Bug.in("client.PartitionQueue", "sendable/0", PlantedClientBugs.NewBeforeRetried.class)),
+            Bug.in("client.produce.PartitionQueue", "sendable/0", PlantedClientBugs.NewBeforeRetried.class)),
     /** After an error, a consumer skips a record. */
     ONE_ON_AFTER_ERROR("poll-skip", "kill",
-            Bug.in("client.FetchState", "setPaused/1", PlantedClientBugs.OneOnAfterPause.class)),
+            Bug.in("client.fetch.FetchState", "setPaused/1", PlantedClientBugs.OneOnAfterPause.class)),
     /** Records with acks=0 are appended to the first partition. */
     ALL_TO_THE_FIRST("unwritten", VerdictOfSeed.NONE,
             Bug.in("server.partition.ProduceHandler", "handle/2", PlantedBugs.AllToTheFirst.class)),
     /** Some records are returned twice in one response. */
     SHOWN_TWICE("int-nonmonotonic-poll", VerdictOfSeed.NONE,
-            Bug.in("client.FetchDecoder", "decodeBatch/3", PlantedClientBugs.LastShownTwice.class)),
+            Bug.in("client.fetch.FetchDecoder", "decodeBatch/3", PlantedClientBugs.LastShownTwice.class)),
     /** A new leader returns an end offset before its high watermark has reached the start of its epoch (KIP-207). */
     END_TOLD_TOO_EARLY("nonmonotonic-latest", "kill", Mutant.END_TOLD_TOO_EARLY.bug()),
     /** A frame is processed without its last bytes if they arrive in very small pieces. */
@@ -108,7 +108,7 @@ enum CheckBug {
             Bug.in("node.BrokerTiming", "registrationTimeoutMs/0", PlantedBugs.FortyMillis.class)),
     /** A client stops when it receives a corrupt batch. */
     DAMAGE_IS_FATAL("client-failed", "bit-rot",
-            Bug.in("client.FetchDecoder", "damaged/0", PlantedClientBugs.DamageIsFatal.class)),
+            Bug.in("client.fetch.FetchDecoder", "damaged/0", PlantedClientBugs.DamageIsFatal.class)),
     /** Random ids depend on the machine's real clock. */
     MOMENT_OF_THE_MACHINE("nondeterminism", VerdictOfSeed.TWICE,
             Bug.in("controller.RandomUuids", "draw/1", PlantedBugs.MomentOfTheMachine.class)),
@@ -140,7 +140,7 @@ enum CheckBug {
             Bug.in("replica.fetch.PendingFetch", "isEnough/1", PlantedBugs.Always.class)),
     /** A consumer does not send its last fetched epoch, so it misses truncations. */
     FETCHED_EPOCH_UNTOLD("stale-position", VerdictOfSeed.ALL,
-            Bug.in("client.FetchedEpochs", "last/0", PlantedClientBugs.NoEpoch.class)),
+            Bug.in("client.fetch.FetchedEpochs", "last/0", PlantedClientBugs.NoEpoch.class)),
     /** A fenced transactional producer gets INVALID_PRODUCER_ID_MAPPING. */
     FENCED_AS_UNKNOWN("transaction-rejected", VerdictOfSeed.NONE,
             Bug.in("machine.ProducerIdAndEpoch", "require/1", PlantedTransactionBugs.FencedAsUnknown.class)),

@@ -9,7 +9,7 @@ class LiveRunMutantTest {
     /** Runs on real clusters compare the output of their pipelines with the input, as simulated ones do. */
     @Test
     void aRecordThatIsNotTransformedIsFound() {
-        Bug bug = Bug.in("client.ConsumeTransformProduce$Records", "onRecord/2",
+        Bug bug = Bug.in("client.txn.ConsumeTransformProduce$Records", "onRecord/2",
                 PlantedClientBugs.OddOffsetsOnly.class);
         String verdict = MutantWorld.with(bug, VerdictOfLiveRun.class).apply("", 1L);
         assertTrue(verdict.contains("unprocessed"), verdict);

@@ -2,8 +2,8 @@ package dev.seedlog.sim.mutant;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.FetchListener;
-import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.fetch.FetchListener;
+import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;

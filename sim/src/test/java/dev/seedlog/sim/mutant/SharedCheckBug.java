@@ -18,7 +18,7 @@ enum SharedCheckBug {
             Bug.in("log.FlushTracker", "onSealed/1", PlantedBugs.Nothing.class)),
     /** Clients build batches in reverse order. */
     BACK_TO_FRONT("int-nonmonotonic-send", VerdictOfSeed.NONE,
-            Bug.in("client.ProducerBatch", "values/0", PlantedClientBugs.BackToFront.class)),
+            Bug.in("client.produce.ProducerBatch", "values/0", PlantedClientBugs.BackToFront.class)),
     /** Some acknowledgements have an offset that is five too low. */
     TOLD_FIVE_IN_FRONT("G0-realtime", VerdictOfSeed.NONE,
             Bug.in("replica.leader.PartitionLeader", "append/3", PlantedBugs.FiveInFront.class)),
@@ -34,7 +34,7 @@ enum SharedCheckBug {
     INPUT_READ_AGAIN("processed-twice", "client-kill", COMMITTED_OFFSETS_DROPPED.bug()),
     /** Consumers take some committed batches for aborted ones. */
     COMMITTED_TAKEN_FOR_ABORTED("incompatible-order", VerdictOfSeed.NONE,
-            Bug.in("client.AbortedRecords", "contains/1", PlantedClientBugs.SomeTakenForAborted.class)),
+            Bug.in("client.fetch.AbortedRecords", "contains/1", PlantedClientBugs.SomeTakenForAborted.class)),
     /** Consumers with read_committed read up to the high watermark. */
     ISOLATION_IGNORED("uncommitted-read", VerdictOfSeed.NONE,
             Bug.in("replica.served.ServedPartition", "readableEnd/1", PlantedTransactionBugs.NotCommittedOnly.class)),
@@ -45,7 +45,7 @@ enum SharedCheckBug {
     HALF_COMMITTED("torn", VerdictOfSeed.NONE, FIRST_PARTITION_ABORTS.bug()),
     /** Consumers do not notice the end of an aborted transaction, so they miss the next ones of its producer. */
     ABORTED_WITHOUT_END("G1c", VerdictOfSeed.NONE,
-            Bug.in("client.AbortedRecords", "contains/1", PlantedClientBugs.MarkersIgnored.class)),
+            Bug.in("client.fetch.AbortedRecords", "contains/1", PlantedClientBugs.MarkersIgnored.class)),
     /** The same, so that one transaction misses an append. */
     APPEND_MISSED("G-single-item", VerdictOfSeed.NONE, ABORTED_WITHOUT_END.bug()),
     /** The same, so that two transactions miss an append, and others are between them. */

@@ -3,7 +3,7 @@ package dev.seedlog.sim.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;

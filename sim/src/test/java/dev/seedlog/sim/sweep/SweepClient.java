@@ -1,7 +1,7 @@
 package dev.seedlog.sim.sweep;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.CodecInstances;

@@ -3,9 +3,9 @@ package dev.seedlog.sim.sweep;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.GroupCalls;
-import dev.seedlog.client.PlacementCalls;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.raft.message.MetadataPartition;
 import dev.seedlog.sim.driver.AdminResult;
 import dev.seedlog.sim.driver.ClusterDriver;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.node.GiveUpProgram;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;

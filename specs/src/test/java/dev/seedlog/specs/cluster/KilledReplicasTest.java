@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;

@@ -4,7 +4,7 @@ import static dev.seedlog.specs.cluster.TopicRequests.metadataOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;

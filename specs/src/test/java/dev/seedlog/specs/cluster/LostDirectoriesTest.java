@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.config.SaslMechanism;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.ConfigCalls;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.ConfigResource;

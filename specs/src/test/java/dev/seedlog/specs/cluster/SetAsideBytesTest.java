@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.PlacementCalls;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.sim.driver.SimulatedCluster;

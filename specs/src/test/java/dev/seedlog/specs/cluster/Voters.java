@@ -2,7 +2,7 @@ package dev.seedlog.specs.cluster;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.QuorumCalls;
+import dev.seedlog.client.admin.QuorumCalls;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.WireClient;

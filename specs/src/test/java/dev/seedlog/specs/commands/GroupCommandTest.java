@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.ExitStatus;
-import dev.seedlog.client.GroupCalls;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.sim.driver.TopicSpec;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.QuorumCalls;
+import dev.seedlog.client.admin.QuorumCalls;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;

@@ -3,7 +3,7 @@ package dev.seedlog.specs.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.client.Partitioner;
+import dev.seedlog.client.produce.Partitioner;
 import java.util.Random;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.AclCalls;
+import dev.seedlog.client.admin.AclCalls;
 import dev.seedlog.metadata.AclBinding;
 import java.util.List;
 import picocli.CommandLine.Command;

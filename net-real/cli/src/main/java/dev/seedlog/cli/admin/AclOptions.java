@@ -3,7 +3,7 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.base.Spelling;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.client.AclCalls;
+import dev.seedlog.client.admin.AclCalls;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclFilter;
 import dev.seedlog.metadata.AclOperation;

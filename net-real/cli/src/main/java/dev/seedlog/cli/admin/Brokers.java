@@ -2,7 +2,7 @@ package dev.seedlog.cli.admin;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.cli.client.ClientSession;
-import dev.seedlog.client.MetadataCalls;
+import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.wire.message.MetadataResponse;
 import java.util.List;
 import java.util.SortedMap;

@@ -6,7 +6,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.admin.GroupCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -6,7 +6,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.admin.GroupCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

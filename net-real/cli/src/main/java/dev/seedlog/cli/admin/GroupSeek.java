@@ -10,7 +10,7 @@ import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.GroupCalls;
+import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;

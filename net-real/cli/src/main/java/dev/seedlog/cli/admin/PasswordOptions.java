@@ -6,7 +6,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Terminal;
-import dev.seedlog.client.UserCalls;
+import dev.seedlog.client.admin.UserCalls;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.Pending;
-import dev.seedlog.client.ConfigCalls;
+import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;

@@ -5,7 +5,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.CommandGroup;
 import dev.seedlog.cli.client.Table;
-import dev.seedlog.client.UserCalls;
+import dev.seedlog.client.admin.UserCalls;
 import java.util.List;
 import picocli.CommandLine.Command;
 

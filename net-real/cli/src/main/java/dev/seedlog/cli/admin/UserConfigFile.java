@@ -2,7 +2,7 @@ package dev.seedlog.cli.admin;
 
 import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.client.UserCalls;
+import dev.seedlog.client.admin.UserCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.UserCalls;
+import dev.seedlog.client.admin.UserCalls;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.List;
 import picocli.CommandLine.Command;

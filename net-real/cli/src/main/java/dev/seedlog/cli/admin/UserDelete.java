@@ -4,7 +4,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.UserCalls;
+import dev.seedlog.client.admin.UserCalls;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -3,8 +3,8 @@ package dev.seedlog.cli.client;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.MetadataCalls;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;

@@ -2,7 +2,7 @@ package dev.seedlog.cli.client;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

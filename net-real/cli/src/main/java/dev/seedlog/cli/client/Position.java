@@ -3,7 +3,7 @@ package dev.seedlog.cli.client;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.RecordCalls;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

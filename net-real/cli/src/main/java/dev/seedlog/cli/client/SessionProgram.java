@@ -2,9 +2,9 @@ package dev.seedlog.cli.client;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.TlsConfig;
-import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ClusterClient;
+import dev.seedlog.client.admin.AdminClient;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;

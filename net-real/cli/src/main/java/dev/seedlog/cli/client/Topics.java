@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Spelling;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.MetadataCalls;
+import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package dev.seedlog.cli.records;
 
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.Pending;
-import dev.seedlog.client.ConfigCalls;
-import dev.seedlog.client.ProducerBatch;
-import dev.seedlog.client.ProducerRecord;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.produce.ProducerBatch;
+import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.OptionalInt;

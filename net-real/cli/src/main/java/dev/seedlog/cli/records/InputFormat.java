@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.json.JsonException;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.client.ProducerRecord;
+import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.record.RecordHeader;
 import java.time.DateTimeException;
 import java.time.Instant;

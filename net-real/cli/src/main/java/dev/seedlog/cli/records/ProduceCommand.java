@@ -10,7 +10,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.ProducerRecord;
+import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.RecordHeader;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;

@@ -6,7 +6,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.json.JsonException;
 import dev.seedlog.base.json.JsonObject;
-import dev.seedlog.client.ProducerRecord;
+import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.record.RecordHeader;
 import java.util.ArrayList;
 import java.util.Arrays;

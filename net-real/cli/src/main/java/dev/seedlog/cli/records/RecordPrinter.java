@@ -7,7 +7,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Terminal;
-import dev.seedlog.client.ProducerRecord;
+import dev.seedlog.client.produce.ProducerRecord;
 import dev.seedlog.record.RecordHeader;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;

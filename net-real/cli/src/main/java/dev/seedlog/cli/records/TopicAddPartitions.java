@@ -7,7 +7,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -10,7 +10,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.MetadataCalls;
+import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.Comparator;
 import picocli.CommandLine.Command;

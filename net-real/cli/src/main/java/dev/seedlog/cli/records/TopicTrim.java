@@ -11,7 +11,7 @@ import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.RecordCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,9 +1,9 @@
 package dev.seedlog.app.seeds;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.FetcherSettings;
-import dev.seedlog.client.GroupSettings;
-import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupSettings;
+import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.sim.workload.client.Workload;
 import java.util.Map;
 import java.util.TreeMap;

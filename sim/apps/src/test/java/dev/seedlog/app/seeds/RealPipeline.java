@@ -1,8 +1,8 @@
 package dev.seedlog.app.seeds;
 
-import dev.seedlog.client.FetcherSettings;
-import dev.seedlog.client.GroupSettings;
-import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupSettings;
+import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.record.Compression;

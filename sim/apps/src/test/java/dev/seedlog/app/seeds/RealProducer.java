@@ -1,7 +1,7 @@
 package dev.seedlog.app.seeds;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.histories.Extras;

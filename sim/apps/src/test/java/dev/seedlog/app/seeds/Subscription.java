@@ -1,8 +1,8 @@
 package dev.seedlog.app.seeds;
 
-import dev.seedlog.client.CommitListener;
-import dev.seedlog.client.GroupGeneration;
-import dev.seedlog.client.GroupSettings;
+import dev.seedlog.client.group.CommitListener;
+import dev.seedlog.client.group.GroupGeneration;
+import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.group.MemberRecorder;
 import dev.seedlog.sim.workload.history.Recorder;

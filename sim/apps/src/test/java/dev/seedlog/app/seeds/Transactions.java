@@ -1,7 +1,7 @@
 package dev.seedlog.app.seeds;
 
-import dev.seedlog.client.ProducerBatch;
-import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.produce.ProducerBatch;
+import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Values;

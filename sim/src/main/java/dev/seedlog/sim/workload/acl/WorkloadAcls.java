@@ -1,7 +1,7 @@
 package dev.seedlog.sim.workload.acl;
 
-import dev.seedlog.client.AclCalls;
-import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.admin.AclCalls;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclFilter;
 import dev.seedlog.metadata.AclOperation;

@@ -1,10 +1,10 @@
 package dev.seedlog.sim.workload.admin;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.ClusterView;
-import dev.seedlog.client.GroupCalls;
-import dev.seedlog.client.SimpleCall;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Extras;

@@ -2,8 +2,8 @@ package dev.seedlog.sim.workload.admin;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.AdminClient;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.Invocation;

@@ -1,9 +1,9 @@
 package dev.seedlog.sim.workload.admin;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.AdminClient;
-import dev.seedlog.client.ConfigCalls;
-import dev.seedlog.client.TopicCalls;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;

@@ -2,10 +2,10 @@ package dev.seedlog.sim.workload.admin;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.AdminClient;
-import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;

@@ -2,8 +2,8 @@ package dev.seedlog.sim.workload.client;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.admin.AdminClient;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;

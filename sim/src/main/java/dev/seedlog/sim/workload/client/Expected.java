@@ -1,6 +1,6 @@
 package dev.seedlog.sim.workload.client;
 
-import dev.seedlog.client.AdminListener;
+import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.ErrorCode;

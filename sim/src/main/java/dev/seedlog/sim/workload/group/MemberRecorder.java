@@ -3,8 +3,8 @@ package dev.seedlog.sim.workload.group;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.CommitListener;
-import dev.seedlog.client.GroupGeneration;
+import dev.seedlog.client.group.CommitListener;
+import dev.seedlog.client.group.GroupGeneration;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Invocation;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.workload.history;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.record.RecordReader;
 import java.nio.ByteOrder;
 import java.util.List;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.ProducerSession;
-import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.produce.ProducerSession;
+import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.AclCalls;
+import dev.seedlog.client.admin.AclCalls;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;

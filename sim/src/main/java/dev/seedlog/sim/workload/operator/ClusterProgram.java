@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.operator;
 
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;

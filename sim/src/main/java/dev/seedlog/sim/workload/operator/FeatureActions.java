@@ -2,8 +2,8 @@ package dev.seedlog.sim.workload.operator;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.AdminClient;
-import dev.seedlog.client.FeatureCalls;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.FeatureCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataVersion;

@@ -2,10 +2,10 @@ package dev.seedlog.sim.workload.operator;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.AdminClient;
 import dev.seedlog.client.ClusterView;
-import dev.seedlog.client.ConfigCalls;
-import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.ClusterWork;
 import dev.seedlog.sim.workload.client.Expected;

@@ -2,11 +2,11 @@ package dev.seedlog.sim.workload.operator;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.AdminClient;
-import dev.seedlog.client.QuorumCalls;
-import dev.seedlog.client.QuorumCalls.Quorum;
-import dev.seedlog.client.QuorumCalls.Replica;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.QuorumCalls;
+import dev.seedlog.client.admin.QuorumCalls.Quorum;
+import dev.seedlog.client.admin.QuorumCalls.Replica;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.KnownVoters;

@@ -1,8 +1,8 @@
 package dev.seedlog.sim.workload.operator;
 
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.AdminClient;
-import dev.seedlog.client.ConfigCalls;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
-import dev.seedlog.client.FetchListener;
-import dev.seedlog.client.Fetcher;
+import dev.seedlog.client.fetch.FetchListener;
+import dev.seedlog.client.fetch.Fetcher;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;

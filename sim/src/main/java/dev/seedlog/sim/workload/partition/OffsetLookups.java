@@ -1,10 +1,10 @@
 package dev.seedlog.sim.workload.partition;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.AdminClient;
-import dev.seedlog.client.AdminListener;
-import dev.seedlog.client.RecordCalls;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.AdminListener;
+import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.client.Workload;

@@ -3,8 +3,8 @@ package dev.seedlog.sim.workload.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.Producer;
-import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.produce.Producer;
+import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;

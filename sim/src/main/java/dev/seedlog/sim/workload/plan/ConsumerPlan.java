@@ -1,7 +1,7 @@
 package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.FetcherSettings;
+import dev.seedlog.client.fetch.FetcherSettings;
 import java.util.List;
 
 /**

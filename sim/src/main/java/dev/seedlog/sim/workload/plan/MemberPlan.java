@@ -1,8 +1,8 @@
 package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.FetcherSettings;
-import dev.seedlog.client.GroupSettings;
+import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupSettings;
 import java.util.List;
 
 /**

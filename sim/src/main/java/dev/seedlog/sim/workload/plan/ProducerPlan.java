@@ -1,7 +1,7 @@
 package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.record.Compression;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.ConsumeTransformProduce;
-import dev.seedlog.client.FetcherSettings;
-import dev.seedlog.client.ProducerSettings;
-import dev.seedlog.client.TransactionSettings;
+import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.produce.ProducerSettings;
+import dev.seedlog.client.txn.ConsumeTransformProduce;
+import dev.seedlog.client.txn.TransactionSettings;
 import java.util.List;
 
 /** The plan of a client that works in transactions. Only such clients write to its topics. */

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.workload.plan;
 
-import dev.seedlog.client.FetcherSettings;
+import dev.seedlog.client.fetch.FetcherSettings;
 import dev.seedlog.env.RandomSource;
 import java.util.Comparator;
 import java.util.List;

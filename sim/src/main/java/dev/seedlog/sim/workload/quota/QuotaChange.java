@@ -1,6 +1,6 @@
 package dev.seedlog.sim.workload.quota;
 
-import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;

@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.security;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.wire.Api;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.AclBinding;

@@ -2,11 +2,11 @@ package dev.seedlog.sim.workload.security;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.ConfigCalls;
-import dev.seedlog.client.GroupCalls;
-import dev.seedlog.client.RecordCalls;
-import dev.seedlog.client.SimpleCall;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.env.Clock;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;

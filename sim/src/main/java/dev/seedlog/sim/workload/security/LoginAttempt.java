@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
-import dev.seedlog.client.AdminCall;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.event.Subject;

@@ -1,9 +1,9 @@
 package dev.seedlog.sim.workload.security;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.SimpleCall;
-import dev.seedlog.client.UserCalls;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.SimpleCall;
+import dev.seedlog.client.admin.UserCalls;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;

@@ -2,8 +2,8 @@ package dev.seedlog.sim.workload.security;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.client.AdminListener;
 import dev.seedlog.client.ClientSettings;
+import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;

@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.txn;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
-import dev.seedlog.client.FetchListener;
+import dev.seedlog.client.fetch.FetchListener;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.history.Recorder;

@@ -2,10 +2,10 @@ package dev.seedlog.sim.workload.txn;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.ProducerBatch;
-import dev.seedlog.client.TransactionListener;
-import dev.seedlog.client.TransactionalProducer;
-import dev.seedlog.client.TransactionalProducerState;
+import dev.seedlog.client.produce.ProducerBatch;
+import dev.seedlog.client.txn.TransactionListener;
+import dev.seedlog.client.txn.TransactionalProducer;
+import dev.seedlog.client.txn.TransactionalProducerState;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientChannel;
-import dev.seedlog.client.ProducerBatch;
-import dev.seedlog.client.ProducerListener;
-import dev.seedlog.client.ProducerSession;
-import dev.seedlog.client.ProducerSettings;
+import dev.seedlog.client.produce.ProducerBatch;
+import dev.seedlog.client.produce.ProducerListener;
+import dev.seedlog.client.produce.ProducerSession;
+import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Invocation;

@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.txn;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.client.ProducerBatch;
+import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.record.Compression;
 import dev.seedlog.sim.workload.client.Workload;

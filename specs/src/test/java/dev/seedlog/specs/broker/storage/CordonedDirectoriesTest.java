@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.client.AdminCall;
-import dev.seedlog.client.ConfigCalls;
-import dev.seedlog.client.PlacementCalls;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;

@@ -1,0 +1,74 @@
+package dev.seedlog.client.admin;
+
+import dev.seedlog.base.HostPort;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.RejectedLoginsField;
+import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.message.DescribeClusterRequest;
+import dev.seedlog.wire.message.DescribeClusterResponse;
+import dev.seedlog.wire.message.DescribeLogDirsRequest;
+import dev.seedlog.wire.message.DescribeLogDirsResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The admin calls that describe the brokers of a cluster (KIP-700). */
+public final class ClusterCalls {
+
+    /** The first version that can include fenced brokers (KIP-1073). */
+    private static final short FIRST_VERSION_OF_FENCED = 2;
+    private static final short FIRST_LOG_DIRS_VERSION_WITH_TAGS = 2;
+
+    private ClusterCalls() {
+    }
+
+    /**
+     * A registered broker.
+     *
+     * @param address its address for the listener that the client uses
+     * @param isFenced whether it has shut down, or missed its heartbeats
+     */
+    public record Broker(int id, HostPort address, @Nullable String rack, boolean isFenced) {
+    }
+
+    /**
+     * The facts about a broker that Apache Kafka does not report.
+     *
+     * @param setAsideBytes empty for Apache Kafka
+     * @param rejectedLogins the addresses of other nodes at which the broker cannot log in, each with the reason
+     */
+    public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins) {
+    }
+
+    /** The brokers, sorted by id. Apache Kafka before 4.0 leaves out the fenced ones. */
+    public static AdminCall<List<Broker>> brokers(AdminCall.Target target) {
+        return new SimpleCall<>(Api.DESCRIBE_CLUSTER, target, version -> DescribeClusterRequest.builder()
+                .includeFencedBrokers(version >= FIRST_VERSION_OF_FENCED).build(), (body, version) -> {
+                    DescribeClusterResponse response = DescribeClusterResponse.read(body, version);
+                    if (response.errorCode() != 0) {
+                        return AdminCall.Response.failed(response.errorCode(), response.errorMessage());
+                    }
+                    return AdminCall.Response.of(response.brokers().stream()
+                            .map(broker -> new Broker(broker.brokerId(), new HostPort(broker.host(), broker.port()),
+                                    broker.rack(), broker.isFenced()))
+                            .sorted(Comparator.comparing(Broker::id)).toList());
+                });
+    }
+
+    /** The details of a broker. They need the permission to describe the cluster. */
+    public static AdminCall<BrokerDetails> details(AdminCall.Target broker) {
+        return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
+                .topics(List.of())
+                .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS
+                        ? RejectedLoginsField.append(SetAsideField.of(0), new TreeMap<>()) : List.of())
+                .build(), (body, version) -> {
+                    DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
+                    return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                            : AdminCall.Response.of(new BrokerDetails(SetAsideField.in(response.unknownTaggedFields()),
+                                    RejectedLoginsField.in(response.unknownTaggedFields())));
+                });
+    }
+}

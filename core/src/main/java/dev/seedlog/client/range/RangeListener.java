@@ -1,0 +1,43 @@
+package dev.seedlog.client.range;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.record.RecordReader;
+import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/** Callbacks of a {@link RangeConsumer}. A null partition stands for the group. */
+public interface RangeListener {
+
+    /** A record in the range. The reader is only valid during this call. */
+    void onRecord(TopicPartition partition, RecordReader record);
+
+    /**
+     * Makes the records since the last call final, before their offsets can be committed.
+     *
+     * @return false if they may be lost; the consumer then closes without committing them
+     */
+    boolean flush();
+
+    /** The log no longer has the position. The consumer continues at the log start offset. */
+    void onOutOfRange(TopicPartition partition, long position);
+
+    /** The log was truncated to this offset, so it has lost records that were read (KIP-320). */
+    void onTruncated(TopicPartition partition, long offset);
+
+    /**
+     * No progress was possible for a while. The consumer keeps trying until it is closed.
+     *
+     * @param error the last error, or REQUEST_TIMED_OUT if no broker responded
+     */
+    void onStalled(@Nullable TopicPartition partition, ErrorCode error);
+
+    /** An error that retries cannot mend. The consumer closes. */
+    void onFailed(@Nullable TopicPartition partition, ErrorCode error, @Nullable String message);
+
+    /**
+     * The last call.
+     *
+     * @param commitError {@code NONE} unless the group's offsets lack flushed records
+     */
+    void onClosed(ErrorCode commitError);
+}

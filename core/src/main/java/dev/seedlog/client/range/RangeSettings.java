@@ -1,0 +1,20 @@
+package dev.seedlog.client.range;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.group.GroupSettings;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that a {@link RangeConsumer} reads.
+ *
+ * @param starts the first offset of each partition. In a group, a committed offset takes precedence
+ * @param ends the offset after the last record of each partition; empty to read without an end
+ * @param maxRecords the limit for all partitions together
+ * @param followsTopics whether partitions that are added to the topics are read, too
+ * @param group null to read all partitions without a group
+ * @param stallNanos the time without a response after which a partition or the group counts as stalled
+ */
+public record RangeSettings(SortedMap<TopicPartition, Long> starts, SortedMap<TopicPartition, Long> ends,
+        long maxRecords, boolean followsTopics, @Nullable GroupSettings group, long stallNanos) {
+}

@@ -1,0 +1,11 @@
+package dev.seedlog.client.txn;
+
+/**
+ * The settings of a transactional producer.
+ *
+ * @param transactionalId {@code transactional.id}; a new producer with the same id fences this one
+ * @param timeoutMs {@code transaction.timeout.ms}
+ * @param retryBackoffNanos the delay before a coordinator is asked again
+ */
+public record TransactionSettings(String transactionalId, int timeoutMs, long retryBackoffNanos) {
+}
