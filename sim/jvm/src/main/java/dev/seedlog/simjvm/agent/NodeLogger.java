@@ -1,26 +1,29 @@
 package dev.seedlog.simjvm.agent;
 
 import dev.seedlog.simjvm.hook.Baton;
-import java.util.ArrayDeque;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
-import org.slf4j.helpers.SubstituteLogger;
 
-/** A logger of Seedlog that is silent in a simulation. Hundreds of runs would otherwise flood the user's log. */
-final class NodeLogger extends SubstituteLogger {
-
-    private NodeLogger(Logger target) {
-        super(target.getName(), new ArrayDeque<>(), true);
-        setDelegate(target);
-    }
+/**
+ * Silences a logger of Seedlog in a simulation, because hundreds of runs would flood the user's log. A proxy fits SLF4J
+ * 2 as well as 1.7, which Kafka's clients bring.
+ */
+record NodeLogger(Logger target) implements InvocationHandler {
 
     static Object wrap(Object logger) {
-        return logger instanceof Logger target && target.getName().startsWith("dev.seedlog.") ? new NodeLogger(target)
+        return logger instanceof Logger target && target.getName().startsWith("dev.seedlog.")
+                ? Proxy.newProxyInstance(Logger.class.getClassLoader(), new Class<?>[] {Logger.class},
+                        new NodeLogger(target))
                 : logger;
     }
 
     @Override
-    public Logger delegate() {
-        return Baton.isDriver() ? NOPLogger.NOP_LOGGER : super.delegate();
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
+            throws ReflectiveOperationException {
+        return method.invoke(Baton.isDriver() ? NOPLogger.NOP_LOGGER : target, arguments);
     }
 }
