@@ -17,7 +17,7 @@ class ShippingTest {
     @SimulatedTest(seeds = 100, topics = "orders")
     void everyOrderIsShippedOnce(Simulation sim) {
         var shipped = new ArrayList<String>();
-        var service = sim.process("shipping", () -> Shipping.run(sim.bootstrapServers(), shipped::add));
+        var service = sim.process("service", () -> Shipping.run(sim.bootstrapServers(), shipped::add));
         sim.feed(30, Duration.ofSeconds(15), i -> new ProducerRecord<>("orders", "order-" + i));
         sim.injectFaults(Duration.ofSeconds(15), service);
         sim.awaitConsumed("shipping", "orders");
@@ -27,7 +27,7 @@ class ShippingTest {
     @SimulatedTest(seeds = 1, brokers = 1, topics = "orders")
     void aCrashBeforeTheCommitRepeatsTheOrder(Simulation sim) {
         var shipped = new ArrayList<String>();
-        var service = sim.process("shipping", () -> Shipping.run(sim.bootstrapServers(), shipped::add));
+        var service = sim.process("service", () -> Shipping.run(sim.bootstrapServers(), shipped::add));
         service.crashAt(Moment.BEFORE_COMMIT);
         sim.feed(1, Duration.ofSeconds(1), i -> new ProducerRecord<>("orders", "a book"));
         sim.awaitConsumed("shipping", "orders");

@@ -34,6 +34,18 @@ class KafkaClientsTest {
         });
     }
 
+    /** Kafka sizes batches by a static estimate of the ratio, which the first run must not leave to the second. */
+    @Test
+    void aCompressingProducerRepeats() {
+        SMALL.topics("compressed").run(sim -> {
+            var producer = Forwarder.producer(sim, Map.of("compression.type", "gzip"));
+            for (int i = 0; i < 500; i++) {
+                producer.send(new ProducerRecord<>("compressed", "key", "x".repeat(1_000)));
+            }
+            producer.flush();
+        });
+    }
+
     @SimulatedTest(seeds = 1, brokers = 1)
     void anAdminCreatesATopic(Simulation sim) throws Exception {
         createTopic(sim);

@@ -10,11 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -32,9 +35,11 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /** Each escape, runaway and mistake fails its test with one sentence, and leaves the JVM fit for the next one. */
 class MisuseTest {
@@ -53,6 +58,32 @@ class MisuseTest {
         assertProcessFails(() -> new FileOutputStream(file.toFile()).close(), "which is not simulated");
         assertProcessFails(() -> new RandomAccessFile(file.toFile(), "rw").close(), "which is not simulated");
         assertFalse(Files.exists(file));
+    }
+
+    @Test
+    void aFileIsNotDestroyed(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), "kept");
+        Path other = Files.writeString(directory.resolve("other"), "other");
+        assertProcessFails(() -> Files.delete(file), "deletes " + file);
+        assertProcessFails(file.toFile()::delete, "deletes " + file);
+        assertProcessFails(() -> Files.copy(other, file, StandardCopyOption.REPLACE_EXISTING), "writes to " + file);
+        assertEquals("kept", Files.readString(file));
+    }
+
+    @Test
+    void aWaitThatEndsUnderAMonitorOfTheJdkDoesNotBlockTheDriver() {
+        assertProcessFails(() -> {
+            List<Long> nanos = Collections.synchronizedList(new ArrayList<>(List.of(1_000_000_000L)));
+            new Thread(() -> nanos.forEach(LockSupport::parkNanos)).start();
+            synchronized (nanos) {
+                nanos.wait(100);
+            }
+        }, "needs a monitor inside of the JDK");
+    }
+
+    @Test
+    void aTestThatSkipsAllSeedsDoesNotPass() {
+        assertThrows(TestAbortedException.class, () -> SMALL.run(sim -> Assumptions.abort()));
     }
 
     @Test

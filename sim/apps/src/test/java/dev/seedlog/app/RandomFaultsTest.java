@@ -47,7 +47,7 @@ class RandomFaultsTest {
 
         String report = assertFails(SIMULATOR.seeds(20), test, "has 2 outputs", "INFO Forwarder: forwarded value-");
 
-        Matcher options = Pattern.compile("-Dseedlog.seed=(\\d+) -Dseedlog.faults=(\\d+) on JDK").matcher(report);
+        Matcher options = Pattern.compile("-Dseedlog.seed=(\\d+) -Dseedlog.faults=(\\d+)  # on JDK").matcher(report);
         assertTrue(options.find(), "one fault is enough");
         assertTrue(Files.exists(Path.of(report.substring(report.indexOf("page:") + "page:".length()).strip())));
         withProperty("seedlog.seed", options.group(1), () -> withProperty("seedlog.faults", options.group(2),

@@ -16,6 +16,8 @@ import dev.seedlog.testkit.SimulatedProcess;
 import dev.seedlog.testkit.SimulatedTest;
 import dev.seedlog.testkit.Simulation;
 import dev.seedlog.testkit.Simulator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -56,7 +58,7 @@ class ScriptedFaultsTest {
                     .loseNextSendResponse();
             forwardOne(sim).duplicatesNothing();
         }, "The input value-0 (in-0@0) has 2 outputs: [out-0@0, out-0@1].", "loses the response to its send",
-                "polled in-0@0", "INFO Forwarder: forwarded value-0", "page:");
+                "assigns app [in-0]", "polled in-0@0", "INFO Forwarder: forwarded value-0", "page:");
     }
 
     @Test
@@ -90,6 +92,38 @@ class ScriptedFaultsTest {
             sim.process("app", () -> Forwarder.atMostOnce(sim)).crashAt(Moment.AFTER_COMMIT);
             forwardOne(sim).losesNothing();
         }, "The input value-0 (in-0@0) has no output in out");
+    }
+
+    @Test
+    void aCrashAfterACommitComesBeforeTheNextStatement() {
+        ONE_BROKER.run(sim -> {
+            List<Object> handled = new ArrayList<>();
+            sim.process("app", () -> {
+                var consumer = Forwarder.consumer(sim);
+                var records = consumer.poll(ofSeconds(100));
+                consumer.commitSync();
+                records.forEach(handled::add);
+            }).crashAt(Moment.AFTER_COMMIT);
+
+            assertThrows(AssertionError.class, forwardOne(sim)::duplicatesNothing, "there is no output to check");
+            assertEquals(List.of(), handled);
+        });
+    }
+
+    @Test
+    void anOpenTransactionIsNoAcknowledgement() {
+        assertFails(ONE_BROKER, sim -> {
+            sim.process("app", () -> {
+                var consumer = Forwarder.consumer(sim);
+                var producer = Forwarder.producer(sim, Map.of("transactional.id", "app"));
+                producer.initTransactions();
+                producer.beginTransaction();
+                producer.send(Forwarder.output(consumer.poll(ofSeconds(100)).iterator().next())).get();
+                consumer.commitSync();
+                producer.commitTransaction();
+            });
+            forwardOne(sim).losesNothing().commitsAfterOutput(GROUP);
+        }, "had no acknowledged output");
     }
 
     @Test

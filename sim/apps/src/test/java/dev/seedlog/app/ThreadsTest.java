@@ -11,6 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.testkit.SimulatedTest;
 import dev.seedlog.testkit.Simulation;
 import dev.seedlog.testkit.Simulator;
+import java.lang.reflect.Field;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
@@ -172,6 +175,45 @@ class ThreadsTest {
 
         assertFalse(process.stop().isRunning());
         assertEquals(List.of("hook"), seen);
+    }
+
+    @Test
+    void aRunSeesStaticCountersAndLeavesThemAsTheyWere() {
+        STATIC_COUNTER.set(3);
+
+        assertEquals(List.of("[4]", "[4]", "[4]"), runs(sim -> seen.add(STATIC_COUNTER.incrementAndGet())));
+        assertEquals(3, STATIC_COUNTER.get());
+    }
+
+    @Test
+    void eachProcessHasItsDefaultHandler() {
+        var ofJvm = Thread.getDefaultUncaughtExceptionHandler();
+        SMALL.run(sim -> sim.process("app", () -> {
+            Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> System.exit(0));
+            throw new IllegalStateException();
+        }).awaitExit());
+
+        assertEquals(ofJvm, Thread.getDefaultUncaughtExceptionHandler());
+    }
+
+    /** Names a file as snappy-java does when it unpacks its native library. */
+    static final class Unpacker {
+        static final UUID FILE_NAME = UUID.randomUUID();
+    }
+
+    /** Two JVMs with one name would overwrite each other's mapped library, and crash. */
+    @Test
+    void aStaticInitializerGetsUniqueIds() {
+        URL[] classes = {getClass().getProtectionDomain().getCodeSource().getLocation()};
+        List<String> runs = runs(sim -> {
+            try (var loader = new URLClassLoader(classes, null)) {
+                Field name = loader.loadClass(Unpacker.class.getName()).getDeclaredField("FILE_NAME");
+                name.setAccessible(true);
+                seen.add(name.get(null));
+            }
+        });
+
+        assertNotEquals(runs.get(0), runs.get(1));
     }
 
     @Test

@@ -55,6 +55,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     private final Map<String, SplittableRandom> streams = new HashMap<>();
     private int switchesInTurn;
     private @Nullable String uncaught;
+    private Thread.@Nullable UncaughtExceptionHandler uncaughtHandler;
     private boolean isShuttingDown;
     private boolean hasExited;
 
@@ -207,7 +208,14 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         observer.onUncaught(thrown);
         if (!(thread.getUncaughtExceptionHandler() instanceof ThreadGroup)) {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
+        } else if (uncaughtHandler != null) {
+            uncaughtHandler.uncaughtException(thread, thrown);
         }
+    }
+
+    @Override
+    public void setUncaughtHandler(Thread.@Nullable UncaughtExceptionHandler handler) {
+        uncaughtHandler = handler;
     }
 
     // ---- misuse ----
@@ -310,8 +318,9 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     }
 
     @Override
-    public PrintStream output() {
-        return singleton(PrintStream.class, () -> new PrintStream(new ProcessOutput(), false, StandardCharsets.UTF_8));
+    public PrintStream output(PrintStream shared) {
+        return singleton(PrintStream.class,
+                () -> new PrintStream(new ProcessOutput(shared), false, StandardCharsets.UTF_8));
     }
 
     @Override

@@ -77,7 +77,7 @@ public final class SimulatedJvm implements AutoCloseable {
     private void begin() {
         Baton.setDriver(Thread.currentThread());
         scheduler.begin();
-        StaticFields.reset(world.random("static fields").nextLong());
+        StaticFields.beforeRun(world.random("static fields").nextLong());
         PROPERTIES.forEach((name, value) -> {
             if (System.getProperties().putIfAbsent(name, value) == null) {
                 addedProperties.add(name);
@@ -172,6 +172,7 @@ public final class SimulatedJvm implements AutoCloseable {
             scheduler.killAll();
         } finally {
             addedProperties.forEach(System::clearProperty);
+            StaticFields.afterRun();
             Baton.setDriver(null);
             ONE_RUN.release();
         }

@@ -12,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -43,11 +42,11 @@ final class SimulatedThread implements HookedThread {
     private final List<Object> entered = new ArrayList<>();
     /** The random numbers of the static initializers in progress. */
     private final Deque<SplittableRandom> initializers = new ArrayDeque<>();
-    /** Set while it runs application code. The thread clears it to pass on the baton, the driver to abandon it. */
+    /** Set while it has the baton. The thread clears it to pass on the baton, the driver to abandon it. */
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private Wait wait = Wait.NOTHING;
     private @Nullable Object wantedMonitor;
-    private boolean isInObjectWait;
+    private volatile boolean isInObjectWait;
     private boolean isStarted;
     private boolean hasEnded;
     private boolean hasPermit;
@@ -128,24 +127,26 @@ final class SimulatedThread implements HookedThread {
 
     /** Gives it the baton. The native thread starts only now, so {@code run()} needs no hook. */
     void resume() {
+        scheduler.monitors().onResumed(this);
+        timeout.stop();
+        isRunning.set(true);
         if (!isStarted) {
             isStarted = true;
-            isRunning.set(true);
             if (isInterrupted) {
-                NativeThreads.setInterrupted(thread);
+                NativeThreads.interrupt(thread);
             }
             Baton.passTo(this);
             NativeThreads.start(thread);
-        } else if (isInObjectWait) {
-            Object monitor = Objects.requireNonNull(wantedMonitor);
-            synchronized (monitor) {
-                Baton.passTo(this);
-                monitor.notifyAll();
-            }
-        } else {
-            Baton.passTo(this);
-            NativeThreads.unpark(thread);
+            return;
         }
+        if (isInObjectWait) {
+            // A notify needs the monitor, which the JDK's code may hold for a blocked thread. The driver must not
+            // block.
+            isInObjectWait = false;
+            NativeThreads.interrupt(thread);
+        }
+        Baton.passTo(this);
+        NativeThreads.unpark(thread);
     }
 
     /**
@@ -172,33 +173,30 @@ final class SimulatedThread implements HookedThread {
 
         awaitBaton(released);
 
-        scheduler.monitors().onResumed(this);
         wantedMonitor = null;
-        timeout.stop();
-        isRunning.set(true);
         if (isKilled) {
             Synchronizers.leaveQueue(LockSupport.getBlocker(thread));
             throw new ProcessKilled();
         }
         if (isInterrupted) {
-            NativeThreads.setInterrupted(thread);
+            NativeThreads.interrupt(thread);
         }
     }
 
-    /** Only {@link Object#wait} can release a monitor. Interrupts from outside of the run are dropped. */
+    /** Only {@link Object#wait} can release a monitor. Real interrupts are not those of the run, and are dropped. */
     private void awaitBaton(@Nullable Object released) {
-        while (Baton.holder() != this) {
+        while (released != null && isInObjectWait) {
             try {
-                if (released == null) {
-                    NativeThreads.park(false, 0);
-                    Thread.interrupted();
-                } else {
-                    released.wait();
-                }
-            } catch (InterruptedException fromOutside) {
-                // The loop waits again.
+                released.wait();
+            } catch (InterruptedException resumed) {
+                // The loop's condition tells.
             }
         }
+        while (Baton.current() != this) {
+            NativeThreads.park(false, 0);
+            Thread.interrupted();
+        }
+        Thread.interrupted();
     }
 
     Error blockUntilKilled() {

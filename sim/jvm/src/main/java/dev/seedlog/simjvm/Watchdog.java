@@ -25,6 +25,9 @@ final class Watchdog {
 
     /** The sentence for a limit that the run has exceeded, or null. */
     @Nullable String exceededLimit() {
+        if (Thread.currentThread().isInterrupted()) {
+            return "The test was interrupted, perhaps by its timeout.";
+        }
         long nowNanos = System.nanoTime();
         if (!IS_DEBUGGED && nowNanos - startNanos > Nanos.ofSeconds(maxRunSeconds)) {
             return "The run has not ended after " + maxRunSeconds + " s of real time (-D" + RUN_PROPERTY + ").";

@@ -15,14 +15,17 @@ import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.JoinGroupRequest;
+import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -41,6 +44,8 @@ final class ClientWatch implements ProcessObserver {
     private final WireTap tap;
     /** The offsets that it has last asked to commit. Auto-commit repeats them while it is idle. */
     private final Map<Map.Entry<String, TopicPartition>, Long> lastOffsets = new HashMap<>();
+    /** The records of open transactions, by transactional id. Only their commit acknowledges them. */
+    private final Map<String, List<RecordRange>> uncommitted = new HashMap<>();
     private boolean isResponseLost;
 
     ClientWatch(SimulatedRun run, Supervisor process) {
@@ -136,6 +141,9 @@ final class ClientWatch implements ProcessObserver {
     }
 
     private void onResponse(WireMessage request, WireMessage response) {
+        if (response instanceof JoinGroupResponse joined) {
+            run.journal().onJoined(joined.memberId(), process.name());
+        }
         if (isResponseLost || !(request instanceof ProduceRequest || isCommit(request))) {
             return;
         }
@@ -151,6 +159,9 @@ final class ClientWatch implements ProcessObserver {
         errors.forEach(error -> process.note(Kind.STEP, "gets " + error + " for " + what, null));
         if (request instanceof ProduceRequest sent && response instanceof ProduceResponse produced) {
             onProduced(sent, produced);
+        } else if (request instanceof EndTxnRequest end && errors.isEmpty()) {
+            uncommitted.getOrDefault(end.transactionalId(), List.of()).forEach(run.traffic()::onAcknowledged);
+            uncommitted.remove(end.transactionalId());
         }
     }
 
@@ -164,7 +175,11 @@ final class ClientWatch implements ProcessObserver {
                 BufferSlice batch = sent.slice();
                 RecordRange records = new RecordRange(partition, result.baseOffset(),
                         result.baseOffset() + new RecordBatch().wrap(batch.buffer(), batch.offset()).lastOffsetDelta());
-                run.traffic().onAcknowledged(records);
+                if (request.transactionalId() == null) {
+                    run.traffic().onAcknowledged(records);
+                } else {
+                    uncommitted.computeIfAbsent(request.transactionalId(), unseen -> new ArrayList<>()).add(records);
+                }
                 process.note(Kind.STEP, "produced " + records, records);
             }
         }));

@@ -9,6 +9,7 @@ import dev.seedlog.simjvm.agent.Agent;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ final class Exploration {
     private int seeds;
     private int faults;
     private long hashSum;
+    private boolean hasCompletedASeed;
 
     private Exploration(String name, ClusterSpec cluster, Iterator<FaultPlan> plans, boolean isOfProperty) {
         AgentOptions.require();
@@ -107,6 +109,7 @@ final class Exploration {
         reference = outcome;
         faults += outcome.faults().size();
         hashSum += outcome.hash();
+        hasCompletedASeed |= outcome.failedAssumption() == null;
         boolean isSampled = (isOfProperty ? next.seed() : seeds++) % REPEAT_INTERVAL == 0;
         if (outcome.failure() != null) {
             search = new DeltaDebugging<>(isOfProperty || next.isShrunk() ? List.of() : next.numbers());
@@ -143,6 +146,8 @@ final class Exploration {
         state = plans.hasNext() ? State.EXPLORING : State.DONE;
         if (hasNext()) {
             next = plans.next();
+        } else if (!hasCompletedASeed) {
+            throw Objects.requireNonNull(reference.failedAssumption());
         } else if (!isOfProperty) {
             System.out.printf(Locale.ROOT, "%s passed: seeds %d, faults %d, %.1f s, %s, hash %016x%s%n",
                     report.testName(),

@@ -84,7 +84,7 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
     }
 
     private String howToRepeat(Outcome outcome) {
-        return "\n  repeat: " + repetition.apply(outcome.plan()) + " on " + Agent.jdk();
+        return "\n  repeat: " + repetition.apply(outcome.plan()) + "  # on " + Agent.jdk();
     }
 
     /** Writes all events and log lines, and returns the line that says where. */

@@ -4,11 +4,14 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.report.Line;
 import dev.seedlog.sim.report.Note;
+import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,6 +48,7 @@ final class Journal {
     private final CommittedRecords records;
     private final @Nullable RunRecording page;
     private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Map<String, String> processByMemberId = new HashMap<>();
 
     Journal(LongSupplier nowNanos, CommittedRecords records, @Nullable RunRecording page) {
         this.nowNanos = nowNanos;
@@ -68,7 +72,21 @@ final class Journal {
 
     /** Adds an event of a broker or a machine. */
     void add(TimedEvent timed, Kind kind) {
-        add(new Entry(timed.nanos(), timed.node(), kind, timed::textWithSubject, null));
+        TimedEvent shown = timed.event() instanceof RecordEvent.Assigned assigned
+                ? new TimedEvent(timed.nanos(), timed.node(), withProcessNames(assigned)) : timed;
+        add(new Entry(timed.nanos(), timed.node(), kind, shown::textWithSubject, null));
+    }
+
+    void onJoined(String memberId, String process) {
+        processByMemberId.put(memberId, process);
+    }
+
+    private RecordEvent withProcessNames(RecordEvent.Assigned assigned) {
+        return new RecordEvent.Assigned(assigned.subject(), assigned.generation(), assigned.shares().stream()
+                .map(share -> new RecordEvent.Assigned.Share(
+                        processByMemberId.getOrDefault(share.memberId(), share.memberId()), share.clientId(),
+                        share.partitions()))
+                .toList());
     }
 
     private void add(Entry entry) {

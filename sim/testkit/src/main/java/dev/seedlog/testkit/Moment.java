@@ -9,11 +9,11 @@ public enum Moment {
     AFTER_POLL("after its next poll"),
     /** A producer is about to send a batch to its broker. */
     BEFORE_SEND("before its next send"),
-    /** The response to a batch arrives. */
+    /** The response to a batch arrives. A crash comes before the process sees it. */
     AFTER_SEND("after its next send"),
     /** A request to commit offsets or a transaction is about to be sent. */
     BEFORE_COMMIT("before its next commit"),
-    /** The response to such a request arrives. */
+    /** The response to such a request arrives. A crash comes before the process sees it. */
     AFTER_COMMIT("after its next commit");
 
     private final String words;

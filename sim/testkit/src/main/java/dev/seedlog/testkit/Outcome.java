@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param hash the hash of its trace, which has all bytes and times
  * @param faults the random faults that were injected, in words
  * @param journal its events
+ * @param failedAssumption the exception that has skipped the rest of the run
  */
 record Outcome(FaultPlan plan, @Nullable Failure failure, long endNanos, long hash, List<String> faults,
-        Journal journal) {
+        Journal journal, @Nullable RuntimeException failedAssumption) {
 
     /**
      * The reason why a run failed.

@@ -86,6 +86,9 @@ public final class PipelineAssert {
 
     /** Checks that no input has two outputs. Call {@link Simulation#awaitConsumed} first, or one may still follow. */
     public PipelineAssert duplicatesNothing() {
+        if (matches().allMatch(match -> match.outputs.isEmpty())) {
+            throw new AssertionError("No input of " + inputTopic + " has an output in " + outputTopic + ".");
+        }
         matches().filter(match -> match.outputs.size() > 1).findFirst().ifPresent(match -> {
             throw new AssertionError(
                     "The input " + match.input + " has " + match.outputs.size() + " outputs: " + match.outputs + ".");
@@ -117,7 +120,7 @@ public final class PipelineAssert {
 
     /**
      * Checks that a group never asked to commit an input before an output of it was acknowledged. A crash at that
-     * moment would lose the input, so this finds the bug without the crash. Offsets in transactions are always safe.
+     * moment would lose the input, so this finds the bug without the crash. Offsets in transactions are not judged.
      */
     public PipelineAssert commitsAfterOutput(String group) {
         Traffic traffic = run.traffic();

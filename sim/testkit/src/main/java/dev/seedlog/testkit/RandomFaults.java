@@ -11,6 +11,7 @@ import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.draw.FaultTargets;
 import dev.seedlog.sim.draw.Target;
 import dev.seedlog.sim.report.Report;
+import dev.seedlog.testkit.Supervisor.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the faults of a period, and schedules those that the plan keeps. The draws depend only on the seed, so a fault
@@ -99,36 +99,41 @@ final class RandomFaults {
     private Drawn ofProcess(Supervisor victim, long durationNanos, RandomSource random) {
         long delayNanos = Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos)));
         long deadlineNanos = run.world().nowNanos() + durationNanos;
-        Effect effect = effectOn(victim, random);
+        Choice choice = choose(victim, random);
         String time = Report.seconds(run.world().nowNanos() + delayNanos);
-        Runnable action = effect.action;
-        if (action != null && random.nextInt(4) == 0) {
-            return new Drawn(delayNanos, effect.words + " at " + time, () -> run.world().in(delayNanos, action));
+        boolean needsResponse = choice.effect == Effect.LOST_RESPONSE;
+        if (!needsResponse && random.nextInt(4) == 0) {
+            return new Drawn(delayNanos, choice.words + " at " + time,
+                    () -> run.world().in(delayNanos, choice.effect.action()));
         }
         List<Moment> moments =
-                action == null ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : List.of(Moment.values());
+                needsResponse ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : List.of(Moment.values());
         Moment moment = moments.get(random.nextInt(moments.size()));
-        return new Drawn(delayNanos, effect.words + " " + moment.words() + ", from " + time,
-                () -> run.world().in(delayNanos, () -> victim.at(moment, action, deadlineNanos)));
+        return new Drawn(delayNanos, choice.words + " " + moment.words() + ", from " + time,
+                () -> run.world().in(delayNanos, () -> victim.at(moment, choice.effect, deadlineNanos)));
     }
 
-    /** A fault of a process without its time. One without an action loses a response. */
-    private record Effect(String words, @Nullable Runnable action) {
+    /** An effect with its words. */
+    private record Choice(String words, Effect effect) {
+
+        Choice(String words, Runnable action) {
+            this(words, new Effect(action, false));
+        }
     }
 
-    private static Effect effectOn(Supervisor victim, RandomSource random) {
+    private static Choice choose(Supervisor victim, RandomSource random) {
         String name = victim.name();
         long shortNanos = Nanos.ofMillis(FaultDraw.mostlyShortMs(random, MAX_DOWN_MS));
         LongSupplier pastSession = () -> Nanos.ofMillis(victim.sessionTimeoutMs() + MAX_DOWN_MS / 2) + shortNanos;
         long outageNanos = random.nextInt(LONG_OUTAGE_ODDS) == 0 ? Nanos.ofMillis(LONG_OUTAGE_MS) : shortNanos;
-        Effect crash = new Effect("crash " + name, () -> victim.crash(shortNanos));
-        List<Effect> effects = List.of(crash, crash, crash,
-                new Effect("pause " + name + " for " + Durations.text(shortNanos), () -> victim.pause(shortNanos)),
-                new Effect("pause " + name + " past its session", () -> victim.pause(pastSession.getAsLong())),
-                new Effect("isolate " + name + " for " + Durations.text(outageNanos),
+        Choice crash = new Choice("crash " + name, new Effect(() -> victim.crash(shortNanos), true));
+        List<Choice> choices = List.of(crash, crash, crash,
+                new Choice("pause " + name + " for " + Durations.text(shortNanos), () -> victim.pause(shortNanos)),
+                new Choice("pause " + name + " past its session", () -> victim.pause(pastSession.getAsLong())),
+                new Choice("isolate " + name + " for " + Durations.text(outageNanos),
                         () -> victim.isolate(outageNanos)),
-                new Effect("isolate " + name + " past its session", () -> victim.isolate(pastSession.getAsLong())),
-                new Effect("lose the response to " + name, null));
-        return effects.get(random.nextInt(effects.size()));
+                new Choice("isolate " + name + " past its session", () -> victim.isolate(pastSession.getAsLong())),
+                new Choice("lose the response to " + name, Effect.LOST_RESPONSE));
+        return choices.get(random.nextInt(choices.size()));
     }
 }

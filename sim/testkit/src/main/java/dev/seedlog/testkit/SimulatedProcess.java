@@ -1,15 +1,16 @@
 package dev.seedlog.testkit;
 
+import dev.seedlog.testkit.Supervisor.Effect;
 import java.time.Duration;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A process of the application, on a machine of its own. It ends with its last thread that is no daemon. If a thread
  * has thrown an exception by then, or if it exits with a status other than 0, it restarts after a second.
  *
- * <p>A crash runs no {@code finally} block and no shutdown hook. It only releases the locks that the process holds.
- * Objects that the test has created survive it, so they can stand for a database.
+ * <p>A crash runs no {@code finally} block and no shutdown hook. It only releases monitors, and locks whose {@code
+ * finally} block begins with {@code unlock()}. Objects that the test has created survive it, so they can stand for a
+ * database.
  *
  * <p>A fault at a {@link Moment} happens later, while the test waits. The test fails if that moment never comes.
  */
@@ -43,7 +44,7 @@ public final class SimulatedProcess {
 
     /** Crashes it at the next such moment. It restarts after a second. */
     public SimulatedProcess crashAt(Moment moment) {
-        return apply(moment, this::crashBriefly);
+        return apply(moment, new Effect(this::crashBriefly, true));
     }
 
     /** Freezes all of its threads for a time, as a long garbage collection does. This does not wait. */
@@ -54,7 +55,7 @@ public final class SimulatedProcess {
     /** Freezes it at the next such moment. */
     public SimulatedProcess pauseAt(Moment moment, Duration duration) {
         long nanos = SimulatedRun.nanosOf(duration);
-        return apply(moment, () -> supervisor.pause(nanos));
+        return apply(moment, new Effect(() -> supervisor.pause(nanos), false));
     }
 
     /** Partitions it from all brokers for a time. This does not wait. */
@@ -64,12 +65,12 @@ public final class SimulatedProcess {
 
     /** Resets the connection after a broker has handled its next commit of offsets or of a transaction. */
     public SimulatedProcess loseNextCommitResponse() {
-        return apply(Moment.AFTER_COMMIT, null);
+        return apply(Moment.AFTER_COMMIT, Effect.LOST_RESPONSE);
     }
 
     /** Resets the connection after a broker has handled its next batch. */
     public SimulatedProcess loseNextSendResponse() {
-        return apply(Moment.AFTER_SEND, null);
+        return apply(Moment.AFTER_SEND, Effect.LOST_RESPONSE);
     }
 
     /** Crashes it, and leaves it down until {@link #start}. */
@@ -101,8 +102,8 @@ public final class SimulatedProcess {
         supervisor.crash(Supervisor.RESTART_NANOS);
     }
 
-    private SimulatedProcess apply(Moment moment, @Nullable Runnable action) {
-        return apply(() -> supervisor.at(Objects.requireNonNull(moment, "moment"), action, Supervisor.NO_DEADLINE));
+    private SimulatedProcess apply(Moment moment, Effect effect) {
+        return apply(() -> supervisor.at(Objects.requireNonNull(moment, "moment"), effect, Supervisor.NO_DEADLINE));
     }
 
     private SimulatedProcess apply(Runnable action) {

@@ -82,7 +82,8 @@ final class SimulatedRun implements DriverAccess {
             if (recording != null) {
                 recording.onEnd();
             }
-            return new Outcome(plan, failure, world().nowNanos(), world().trace().hash(), faults.injected(), journal);
+            return new Outcome(plan, failure, world().nowNanos(), world().trace().hash(), faults.injected(), journal,
+                    failure == null && thrown instanceof RuntimeException aborted ? aborted : null);
         }
     }
 

@@ -27,8 +27,17 @@ final class Supervisor {
         APPLICATION, FEED, TEST
     }
 
-    /** A fault that waits for a moment. One without an action loses the response. */
-    private record Trigger(Moment moment, @Nullable Runnable action, long deadlineNanos) {
+    /**
+     * A fault without its time.
+     *
+     * @param losesResponse whether the process must not see the response that the fault has waited for
+     */
+    record Effect(Runnable action, boolean losesResponse) {
+
+        static final Effect LOST_RESPONSE = new Effect(() -> {}, true);
+    }
+
+    private record Trigger(Moment moment, Effect effect, long deadlineNanos) {
     }
 
     private final SimulatedRun run;
@@ -148,9 +157,9 @@ final class Supervisor {
         run.world().network().partitionFor(List.of(machine), run.cluster().servers().machines(), nanos);
     }
 
-    /** Runs an action at the next such moment before a deadline. Without an action, the response is lost. */
-    void at(Moment moment, @Nullable Runnable action, long deadlineNanos) {
-        triggers.add(new Trigger(moment, action, deadlineNanos));
+    /** Injects a fault at the next such moment before a deadline. */
+    void at(Moment moment, Effect effect, long deadlineNanos) {
+        triggers.add(new Trigger(moment, effect, deadlineNanos));
     }
 
     /** Fires the oldest fault that waits for this moment. Returns whether a response is lost. */
@@ -158,11 +167,9 @@ final class Supervisor {
         for (Trigger trigger : triggers) {
             if (trigger.moment == moment && run.world().nowNanos() < trigger.deadlineNanos) {
                 triggers.remove(trigger);
-                if (trigger.action != null) {
-                    // This event comes before the one that sends the output of the turn.
-                    run.world().in(0, trigger.action);
-                }
-                return trigger.action == null;
+                // This event comes before the one that sends the output of the turn.
+                run.world().in(0, trigger.effect.action);
+                return trigger.effect.losesResponse;
             }
         }
         return false;

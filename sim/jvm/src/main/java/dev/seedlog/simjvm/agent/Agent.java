@@ -19,7 +19,8 @@ public final class Agent {
 
     /** This class must not use them, or the application's class loader would define them. */
     private static final List<String> HOOK_CLASSES = List.of("Hook", "Hook$At", "HookedThread", "HookedProcess",
-            "ProcessKilled", "Baton", "NativeThreads", "StaticFields", "ThreadHooks", "ValueHooks", "ProcessHooks",
+            "ProcessKilled", "Baton", "NativeThreads", "StaticFields", "StaticFields$Counter", "ThreadHooks",
+            "ValueHooks", "ProcessHooks",
             "EscapeHooks", "LogHooks", "MethodTypeHooks");
     private static final List<String> OPENED_PACKAGES =
             List.of("jdk.internal.misc", "java.lang", "java.util.concurrent.locks");

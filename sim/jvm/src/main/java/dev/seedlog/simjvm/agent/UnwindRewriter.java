@@ -3,6 +3,7 @@ package dev.seedlog.simjvm.agent;
 import dev.seedlog.simjvm.hook.ThreadHooks;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -26,6 +27,8 @@ final class UnwindRewriter extends MethodVisitor {
 
     private final boolean checksLoops;
     private boolean isCheckDue;
+    /** Whether JaCoCo has instrumented the method, which then begins by loading its probes. */
+    private boolean hasProbes;
 
     UnwindRewriter(MethodVisitor next, boolean checksLoops) {
         super(Opcodes.ASM9, next);
@@ -45,10 +48,17 @@ final class UnwindRewriter extends MethodVisitor {
         super.visitLabel(label);
     }
 
-    /** A store into an array of booleans is a probe of JaCoCo, which may come before the release. */
+    @Override
+    public void visitLdcInsn(Object value) {
+        hasProbes |= value instanceof ConstantDynamic constant && constant.getName().startsWith("$jacoco");
+        super.visitLdcInsn(value);
+    }
+
+    /** A probe is a store into an array of booleans, and may come before the release. */
     @Override
     public void visitInsn(int opcode) {
-        boolean isWrite = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && opcode != Opcodes.BASTORE;
+        boolean isWrite =
+                opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && !(hasProbes && opcode == Opcodes.BASTORE);
         if (opcode == Opcodes.ATHROW) {
             isCheckDue = false;
         } else if (isWrite || BodyRewriter.isReturn(opcode) || opcode == Opcodes.MONITORENTER) {
@@ -67,6 +77,7 @@ final class UnwindRewriter extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        hasProbes |= name.startsWith("$jacoco");
         if (!RELEASES.contains(name) || !owner.startsWith("java/util/concurrent/")) {
             checkIfDue();
         }

@@ -3,6 +3,8 @@ package dev.seedlog.simjvm.hook;
 import dev.seedlog.simjvm.hook.Hook.At;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,12 +24,29 @@ public final class EscapeHooks {
     }
 
     @Hook(at = At.ENTRY, of = {"java/io/File.mkdir", "java/io/File.createNewFile", "java/io/File.renameTo",
-        FILES + "newOutputStream", FILES + "createDirectory", FILES + "move"})
+        FILES + "newOutputStream", FILES + "createDirectory", FILES + "move",
+        FILES + "createLink", FILES + "createSymbolicLink", "java/io/File.createTempFile", "java/io/File.deleteOnExit",
+        "java/nio/channels/AsynchronousFileChannel.open"})
     public static void onWrite(Object file) {
         if (Baton.isScheduled()) {
             boolean isOfStreams = StackWalker.getInstance().walk(
                     frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".internals.StateDirectory")));
             reject("writes to " + file, isOfStreams ? "replace RocksDB by in-memory stores" : FAKE);
+        }
+    }
+
+    /** Applications clean up files that they never wrote in a simulation. */
+    @Hook(at = At.ENTRY, of = {"java/io/File.delete", FILES + "delete", FILES + "deleteIfExists"})
+    public static void onDelete(Object file) {
+        if (Baton.isScheduled() && Files.exists(Path.of(file.toString()), LinkOption.NOFOLLOW_LINKS)) {
+            reject("deletes " + file, FAKE);
+        }
+    }
+
+    @Hook(at = At.ENTRY, of = FILES + "copy")
+    public static void onCopy(Object source, Object target) {
+        if (target instanceof Path) {
+            onWrite(target);
         }
     }
 

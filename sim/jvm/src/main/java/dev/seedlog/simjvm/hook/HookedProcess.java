@@ -49,6 +49,9 @@ public interface HookedProcess {
     /** Logs a message with placeholders as in SLF4J. The last argument may be an exception. */
     void log(Level level, String className, String message, Object[] arguments);
 
-    /** The replacement of standard output and standard error. */
-    PrintStream output();
+    /** The replacement of standard output and standard error. Threads outside of the run still reach {@code shared}. */
+    PrintStream output(PrintStream shared);
+
+    /** Replaces the default handler of the JVM for this process. */
+    void setUncaughtHandler(Thread.@Nullable UncaughtExceptionHandler handler);
 }

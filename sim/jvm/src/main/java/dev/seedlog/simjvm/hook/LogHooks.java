@@ -34,7 +34,7 @@ public final class LogHooks {
 
     @Hook(at = At.READ, of = {"java/lang/System.out", "java/lang/System.err"})
     public static PrintStream output(PrintStream shared) {
-        return Baton.isScheduled() ? Baton.require().process().output() : shared;
+        return Baton.isScheduled() ? Baton.require().process().output(shared) : shared;
     }
 
     /** Links the call of a logger's method such as {@code info} or {@code isInfoEnabled}. */

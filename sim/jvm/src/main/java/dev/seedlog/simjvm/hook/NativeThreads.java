@@ -11,6 +11,7 @@ public final class NativeThreads {
     private static final MethodHandle PARK;
     private static final MethodHandle UNPARK;
     private static final MethodHandle START;
+    private static final MethodHandle INTERRUPT;
     private static final VarHandle INTERRUPTED;
 
     static {
@@ -21,6 +22,7 @@ public final class NativeThreads {
             UNPARK = lookup.bind(unsafe, "unpark", MethodType.methodType(void.class, Object.class));
             MethodHandles.Lookup inThread = MethodHandles.privateLookupIn(Thread.class, lookup);
             START = inThread.findVirtual(Thread.class, "start0", MethodType.methodType(void.class));
+            INTERRUPT = inThread.findVirtual(Thread.class, "interrupt0", MethodType.methodType(void.class));
             INTERRUPTED = inThread.findVarHandle(Thread.class, "interrupted", boolean.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
@@ -55,9 +57,14 @@ public final class NativeThreads {
         }
     }
 
-    /** Sets the interrupt status of a thread that does not wait. */
-    public static void setInterrupted(Thread thread) {
+    /** Interrupts a thread without a call of {@link Thread#interrupt}, which is hooked and may be overridden. */
+    public static void interrupt(Thread thread) {
         INTERRUPTED.setVolatile(thread, true);
+        try {
+            INTERRUPT.invokeExact(thread);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
     }
 
     private static RuntimeException unchecked(Throwable thrown) {

@@ -34,6 +34,11 @@ public final class ProcessHooks {
         process().exit(status);
     }
 
+    @Hook(at = At.BODY, of = "java/lang/Thread.setDefaultUncaughtExceptionHandler")
+    public static void setUncaughtHandler(Thread.@Nullable UncaughtExceptionHandler handler) {
+        process().setUncaughtHandler(handler);
+    }
+
     @Hook(at = At.BODY, of = "java/lang/Runtime.addShutdownHook", when = "isScheduled")
     public static void addShutdownHook(Runtime runtime, Thread hook) {
         process().shutdownHooks().add(hook);

@@ -1,5 +1,6 @@
 package dev.seedlog.simjvm.hook;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
@@ -11,13 +12,42 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resets static counters and random generators before each run. Kafka's clients number their ids with such counters, so
- * a run would otherwise depend on the earlier ones.
+ * Keeps a run from depending on earlier ones through static fields. It seeds random generators before each run, and
+ * undoes the changes of counters after it.
  */
 public final class StaticFields {
 
+    /** These number their clients and threads. A run starts them afresh, because other tests also use them. */
+    private static final List<String> LIBRARIES = List.of("org/apache/kafka/", "org/springframework/");
     private static final Queue<LongConsumer> RESETS = new ConcurrentLinkedQueue<>();
+    private static final Queue<Counter> COUNTERS = new ConcurrentLinkedQueue<>();
     private static volatile long runSeed;
+
+    /** An AtomicInteger or an AtomicLong. */
+    private static final class Counter {
+
+        private final Number atomic;
+        private long afterRun;
+        private long lastSeen;
+
+        Counter(Number atomic) {
+            this.atomic = atomic;
+            save();
+        }
+
+        void save() {
+            afterRun = atomic.longValue();
+            lastSeen = afterRun;
+        }
+
+        void set(long value) {
+            if (atomic instanceof AtomicInteger small) {
+                small.set((int) value);
+            } else {
+                ((AtomicLong) atomic).set(value);
+            }
+        }
+    }
 
     private StaticFields() {
     }
@@ -26,6 +56,7 @@ public final class StaticFields {
     public static void beginInitializer(String className) {
         HookedThread self = Baton.current();
         if (self != null) {
+            keepChangesOfInitializers(self);
             self.beginInitializer(className);
         }
     }
@@ -34,18 +65,30 @@ public final class StaticFields {
     public static void endInitializer() {
         HookedThread self = Baton.current();
         if (self != null) {
+            keepChangesOfInitializers(self);
             self.endInitializer();
+        }
+    }
+
+    /** A number that an initializer has taken stays in use, such as the slot of a thread-local variable. */
+    private static void keepChangesOfInitializers(HookedThread self) {
+        for (Counter counter : COUNTERS) {
+            if (self.isInitializing() && counter.atomic.longValue() != counter.lastSeen) {
+                counter.save();
+            }
+            counter.lastSeen = counter.atomic.longValue();
         }
     }
 
     /** Called with the values of counters, estimates and generators when their initializer returns. */
     public static void register(@Nullable Object value, String fieldName) {
-        if (value instanceof AtomicInteger counter) {
-            int initial = counter.get();
-            RESETS.add(seed -> counter.set(initial));
-        } else if (value instanceof AtomicLong counter) {
-            long initial = counter.get();
-            RESETS.add(seed -> counter.set(initial));
+        if (value instanceof Number atomic) {
+            Counter counter = new Counter(atomic);
+            COUNTERS.add(counter);
+            if (LIBRARIES.stream().anyMatch(fieldName::startsWith)) {
+                long initial = atomic.longValue();
+                RESETS.add(seed -> counter.set(initial));
+            }
         } else if (value instanceof Map<?, ?> estimates) {
             RESETS.add(seed -> estimates.clear());
         } else if (value instanceof Random random && value.getClass() == Random.class) {
@@ -57,9 +100,13 @@ public final class StaticFields {
         }
     }
 
-    /** Gives the counters their initial values, and seeds the generators. */
-    public static void reset(long seed) {
+    public static void beforeRun(long seed) {
         runSeed = seed;
+        COUNTERS.forEach(Counter::save);
         RESETS.forEach(reset -> reset.accept(seed));
+    }
+
+    public static void afterRun() {
+        COUNTERS.forEach(counter -> counter.set(counter.afterRun));
     }
 }

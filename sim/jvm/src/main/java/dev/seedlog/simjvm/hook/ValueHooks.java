@@ -71,7 +71,8 @@ public final class ValueHooks {
         Collections.shuffle(list, generator("shuffle"));
     }
 
-    @Hook(at = At.BODY, of = "java/security/SecureRandom.nextBytes([B)V")
+    /** A static initializer gets real bytes: it may name a temporary file, which no other JVM must overwrite. */
+    @Hook(at = At.BODY, of = "java/security/SecureRandom.nextBytes([B)V", when = "isScheduled")
     public static void secureBytes(Object secureRandom, byte[] bytes) {
         generator("secure").nextBytes(bytes);
     }
