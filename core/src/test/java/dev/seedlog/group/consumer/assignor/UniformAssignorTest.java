@@ -1,0 +1,121 @@
+package dev.seedlog.group.consumer.assignor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.group.consumer.assignor.GroupSpec.Topic;
+import dev.seedlog.group.modern.Assignment;
+import dev.seedlog.wire.IntList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class UniformAssignorTest {
+    private final Assignor assignor = new UniformAssignor();
+
+    static void assertBalanced(GroupSpec group, List<Assignment<Uuid>> targets) {
+        int[][] owners = Groups.owners(group, targets);
+        for (int topic = 0; topic < owners.length; topic++) {
+            int max = IntStream.of(owners[topic]).map(member -> targets.get(member).size()).max().orElse(0);
+            assertTrue(IntStream.of(Groups.subscribers(group, topic)).allMatch(m -> targets.get(m).size() >= max - 1));
+        }
+    }
+
+    @Test
+    void aGroupWithoutMembersOrTopicsGetsNothing() {
+        assertEquals(List.of(), assignor.assign(Groups.group(Groups.topics(), 0)));
+        assertEquals(List.of(Assignment.empty()), assignor.assign(Groups.group(Groups.topics(), 1)));
+    }
+
+    @Test
+    void eachTopicIsSpreadOverNewMembers() {
+        GroupSpec group = Groups.group(Groups.topics(3, 3, 3), 3);
+        assertEquals("[[0, 1, 2], [0, 1, 2], [0, 1, 2]]",
+                Arrays.deepToString(Groups.owners(group, assignor.assign(group))));
+    }
+
+    @Test
+    void aSecondMemberGetsAPartOfEachTopic() {
+        List<Topic> topics = Groups.topics(20, 20, 20, 20);
+        GroupSpec group = Groups.withTargets(Groups.group(topics, 2), assignor.assign(Groups.group(topics, 1)));
+        for (int[] owners : Groups.owners(group, assignor.assign(group))) {
+            assertEquals(2, IntStream.of(owners).distinct().count());
+        }
+    }
+
+    @Test
+    void aJoinMovesOnlyTheShareOfTheNewMember() {
+        List<Topic> topics = Groups.topics(30_000, 20_000);
+        GroupSpec group = Groups.withTargets(Groups.group(topics, 100), assignor.assign(Groups.group(topics, 99)));
+        assertBalanced(group, assignor.assign(group));
+        assertEquals(500, Groups.cost(group, assignor)[1]);
+    }
+
+    @Test
+    void aChainOfMovesBalancesWhatNoSingleMoveCan() {
+        GroupSpec group = Groups.withTargets(
+                Groups.group(Groups.topics(3, 3), new int[] {0}, new int[] {0, 1}, new int[] {1}),
+                List.of(target(0, 0, 1, 2), target(1, 0, 1), target(1, 2)));
+        assertEquals(List.of(2, 2, 2), assignor.assign(group).stream().map(Assignment::size).toList());
+        assertEquals(2, Groups.cost(group, assignor)[1]);
+    }
+
+    @Test
+    void aGroupThatIsTooLargeForASearchStillUsesRacks() {
+        GroupSpec group = Groups.withRacks(Groups.group(Groups.topics(30_000), 30),
+                member -> List.of("c", "a", "b").get(member / 10));
+        assertEquals(0, Groups.cost(group, assignor)[2]);
+    }
+
+    @Test
+    void aPartitionStaysInTheWrongRack() {
+        GroupSpec group = Groups.withRacks(Groups.group(Groups.topics(2), 2), List.of("a", "b")::get);
+        List<Assignment<Uuid>> crossed = List.of(target(0, 1), target(0, 0));
+        assertEquals(crossed, assignor.assign(Groups.withTargets(group, crossed)));
+    }
+
+    @Test
+    void singleMovesEndWithTheirBudget() {
+        GroupSpec line = line();
+        GroupIndex group = new GroupIndex(line);
+        Ownership ownership = new Ownership(group);
+        GreedyBalancer balancer = new GreedyBalancer(group, ownership, new Racks(group));
+        balancer.rebalance(new WorkBudget(100_000));
+        long limited = Groups.cost(line, Groups.owners(line, ownership.targets()))[0];
+        balancer.rebalance(WorkBudget.unlimited());
+        assertBalanced(line, ownership.targets());
+        assertTrue(Groups.cost(line, Groups.owners(line, ownership.targets()))[0] < limited);
+    }
+
+    @Test
+    void chainsEndWithTheirBudget() {
+        GroupSpec line = line();
+        GroupIndex group = new GroupIndex(line);
+        Ownership ownership = new Ownership(group);
+        assertFalse(new ChainOptimizer(group, ownership, null, new WorkBudget(ChainOptimizer.MAX_STEPS)).optimize());
+        Groups.owners(line, ownership.targets());
+    }
+
+    @Test
+    void singleMovesBalanceWhatChainsLeave() {
+        GroupSpec line = line();
+        assertBalanced(line, assignor.assign(line));
+    }
+
+    /** Each member shares a topic with the next. The first has two topics, so its surplus must pass all others. */
+    private static GroupSpec line() {
+        int size = 100;
+        int[] numbers = IntStream.range(0, size).toArray();
+        int[][] subscriptions = IntStream.range(0, size).mapToObj(i -> new int[] {i, i + 1}).toArray(int[][]::new);
+        List<Topic> topics = Groups.topics(IntStream.generate(() -> size).limit(size + 1).toArray());
+        return Groups.withTargets(Groups.group(topics, subscriptions), IntStream.range(0, size)
+                .mapToObj(i -> target(i + 1, numbers).plus(i == 0 ? target(0, numbers) : Assignment.empty())).toList());
+    }
+
+    private static Assignment<Uuid> target(int topic, int... numbers) {
+        return Assignment.<Uuid>builder(0).addAll(Groups.id(topic), IntList.of(numbers)).build();
+    }
+}
