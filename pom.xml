@@ -67,6 +67,8 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- The version that Kafka's jars use in our tests. -->
     <re2j.version>1.8</re2j.version>
+    <!-- The version that Kafka's jars use in our tests. -->
+    <hash4j.version>0.22.0</hash4j.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <spring.version>7.1.0</spring.version>
@@ -158,6 +160,11 @@
         <groupId>org.agrona</groupId>
         <artifactId>agrona</artifactId>
         <version>${agrona.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.dynatrace.hash4j</groupId>
+        <artifactId>hash4j</artifactId>
+        <version>${hash4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -52,7 +52,7 @@ public final class UpdateFeaturesHandler {
     private static final Logger LOG = LoggerFactory.getLogger(UpdateFeaturesHandler.class);
     private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
     /** The features of Apache Kafka's releases that may be missing here. */
-    private static final List<String> OPTIONAL = List.of(SupportedFeatures.KRAFT, SupportedFeatures.GROUP,
+    private static final List<String> OPTIONAL = List.of(SupportedFeatures.KRAFT,
             SupportedFeatures.SHARE, SupportedFeatures.STREAMS);
 
     /** The allowed kinds of change, with their numbers in the request. */

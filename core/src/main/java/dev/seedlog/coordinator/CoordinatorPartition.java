@@ -288,7 +288,8 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         @Override
         public void reject(Rejection rejection) {
             switch (rejection.error()) {
-                case PRODUCER_FENCED, INVALID_PRODUCER_ID_MAPPING, INVALID_TXN_STATE, FENCED_INSTANCE_ID ->
+                case PRODUCER_FENCED, INVALID_PRODUCER_ID_MAPPING, INVALID_TXN_STATE, FENCED_INSTANCE_ID,
+                        UNRELEASED_INSTANCE_ID ->
                         afterLeadershipCheck(reply, () -> reply.reject(rejection));
                 default -> reply.reject(rejection);
             }

@@ -1,5 +1,6 @@
 package dev.seedlog.group;
 
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,6 @@ public interface Group {
     /** Tells to which topics a member may subscribe at present. The subscriptions are read once. */
     Predicate<String> subscription();
 
-    /** A record that deletes the group. */
-    GroupRecord toTombstone();
+    /** The records that delete the group, but not its offsets. */
+    List<GroupRecord> tombstones();
 }

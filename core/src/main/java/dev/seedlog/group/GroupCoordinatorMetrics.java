@@ -1,8 +1,13 @@
 package dev.seedlog.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,13 +20,16 @@ public final class GroupCoordinatorMetrics {
     private final Meter expirations;
     private final Meter deletions;
     private final Meter rebalances;
+    private final Map<String, Meter> epochsByType = new TreeMap<>();
 
     /**
      * Starts at zero.
      *
      * @param nanoTime the clock of the shard
+     * @param modernTypes the names of the types of groups that have a group epoch
      */
-    public GroupCoordinatorMetrics(LongSupplier nanoTime) {
+    public GroupCoordinatorMetrics(LongSupplier nanoTime, List<String> modernTypes) {
+        modernTypes.forEach(type -> epochsByType.put(type, new Meter("rebalances", nanoTime)));
         this.commits = new Meter("offsets", nanoTime);
         this.expirations = new Meter("offsets", nanoTime);
         this.deletions = new Meter("offsets", nanoTime);
@@ -48,6 +56,11 @@ public final class GroupCoordinatorMetrics {
         rebalances.mark();
     }
 
+    /** A group of a type has a new group epoch. */
+    public void epochRaised(String typeName) {
+        requireNonNull(epochsByType.get(typeName)).mark();
+    }
+
     /** Reports the counts. */
     public void report(MetricReport report) {
         MetricName bean = MetricName.attribute("kafka.server", "group-coordinator-metrics", "");
@@ -55,5 +68,6 @@ public final class GroupCoordinatorMetrics {
         report.rateAndTotal(bean, "offset-expiration", "-count", expirations);
         report.rateAndTotal(bean, "offset-deletion", "-count", deletions);
         report.rateAndTotal(bean, "group-completed-rebalance", "-count", rebalances);
+        epochsByType.forEach((type, epochs) -> report.rateAndTotal(bean, type + "-group-rebalance", "-count", epochs));
     }
 }

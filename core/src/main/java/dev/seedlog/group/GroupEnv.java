@@ -8,6 +8,8 @@ import dev.seedlog.env.RandomSource;
  *
  * @param random generates member ids
  * @param probes gets the rebalances
+ * @param topics follows the metadata of the shard
+ * @param settings the settings that can change while the node runs
  */
-public record GroupEnv(RandomSource random, Probes probes) {
+public record GroupEnv(RandomSource random, Probes probes, TopicTracker topics, DynamicGroupConfig settings) {
 }

@@ -18,6 +18,7 @@ public final class GroupStore {
 
     private final Map<String, Group> byId = new LinkedHashMap<>();
     private final EntrySizes sizes;
+    private long appliedEndOffset;
 
     /** Creates it without groups. Each change is counted in {@code sizes}. */
     public GroupStore(EntrySizes sizes) {
@@ -59,6 +60,20 @@ public final class GroupStore {
         return draft;
     }
 
+    /**
+     * Like {@link #putIfAccepted}, for a draft that has the effect of the decision's records already. They are not
+     * applied again, so all records of groups in the decision must belong to this one.
+     */
+    public void putWithRecords(Group draft, DecisionBuilder<GroupRecord> decision) {
+        putIfAccepted(draft, decision);
+        decision.change(() -> appliedEndOffset = decision.endOffset());
+    }
+
+    /** Whether the group of the record at an offset was {@linkplain #putWithRecords stored with its effect}. */
+    public boolean isApplied(long offset) {
+        return offset < appliedEndOffset;
+    }
+
     public void remove(String groupId) {
         sizes.add(groupId, -sizeBytes(byId.remove(groupId)));
     }
@@ -66,6 +81,7 @@ public final class GroupStore {
     /** Removes all groups. The caller clears their sizes. */
     public void clear() {
         byId.clear();
+        appliedEndOffset = 0;
     }
 
     /** The groups for ListGroups. */

@@ -3,6 +3,7 @@ package dev.seedlog.group;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetFetchRequest;
 
 /** The rules of one type of groups, on one coordinator. Its own APIs are further methods of the implementation. */
 public interface Groups {
@@ -32,4 +33,13 @@ public interface Groups {
      * @throws RejectedException if it may not commit
      */
     void requireTransactionalCommitPermission(OffsetCommitRequest request);
+
+    /**
+     * Validates the member of an OffsetFetch request.
+     *
+     * @throws RejectedException if it may not fetch
+     */
+    default void requireFetchPermission(OffsetFetchRequest.OffsetFetchRequestGroup request) {
+        // Only groups with member epochs check the member.
+    }
 }

@@ -17,6 +17,7 @@ public final class DecisionBuilder<T> {
     private final List<Runnable> changes = new ArrayList<>();
     private final List<Runnable> commitActions = new ArrayList<>();
     private final List<Decision.DeferredResponse> responses = new ArrayList<>();
+    private boolean needsOneBatch;
 
     /** An empty decision. */
     public DecisionBuilder(DecisionPoint at) {
@@ -31,6 +32,16 @@ public final class DecisionBuilder<T> {
     /** Appends a record. */
     public void append(T record) {
         records.add(record);
+    }
+
+    /** The offset after the records that were appended so far. */
+    public long endOffset() {
+        return at.nextOffset() + records.size();
+    }
+
+    /** Makes the decision atomic even if it is built as splittable, because no prefix of its records is valid. */
+    public void requireOneBatch() {
+        needsOneBatch = true;
     }
 
     /** Adds a change of volatile state. Changes run in the order in which they were added. */
@@ -91,7 +102,8 @@ public final class DecisionBuilder<T> {
     }
 
     private <A> Decision<T, A> build(Decision.Kind kind, boolean isDeferred, @Nullable A response) {
-        return new Decision<>(kind, List.copyOf(records), List.copyOf(changes), List.copyOf(commitActions),
+        return new Decision<>(needsOneBatch && kind == Decision.Kind.SPLITTABLE ? Decision.Kind.ATOMIC : kind,
+                List.copyOf(records), List.copyOf(changes), List.copyOf(commitActions),
                 List.copyOf(responses), isDeferred, response);
     }
 }

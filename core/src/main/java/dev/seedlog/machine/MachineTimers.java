@@ -30,6 +30,18 @@ public final class MachineTimers<T> {
         byDeadline.add(timer);
     }
 
+    /** Like {@link #start}, for optional work. Its decision is not repeated if its append fails. */
+    public void attempt(Object key, long deadlineNanos, Consumer<DecisionBuilder<T>> onExpired) {
+        start(key, deadlineNanos, decision -> {
+            cancel(key);
+            onExpired.accept(decision);
+        });
+    }
+
+    public boolean isRunning(Object key) {
+        return byKey.containsKey(key);
+    }
+
     /** Cancels a timer, if it exists. */
     public void cancel(Object key) {
         Timer<T> timer = byKey.remove(key);

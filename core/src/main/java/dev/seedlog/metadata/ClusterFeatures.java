@@ -29,6 +29,9 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
         if (version.hasEligibleLeaderReplicasByDefault()) {
             levels = levels.plus(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, (short) 1);
         }
+        if (version.hasConsumerGroupsByDefault()) {
+            levels = levels.plus(SupportedFeatures.GROUP, (short) 1);
+        }
         if (version.hasSecondTransactionProtocolByDefault()) {
             levels = levels.plus(SupportedFeatures.TRANSACTION, (short) 2);
         }

@@ -153,6 +153,11 @@ public enum MetadataVersion {
         return isAtLeast(V4_0_IV1);
     }
 
+    /** Whether a new cluster has the consumer group protocol (KIP-848). */
+    public boolean hasConsumerGroupsByDefault() {
+        return isAtLeast(V4_0_IV0);
+    }
+
     /** Whether the transactions of a new cluster follow the second protocol (KIP-890). */
     public boolean hasSecondTransactionProtocolByDefault() {
         return isAtLeast(V4_0_IV2);

@@ -59,7 +59,7 @@ public final class MetadataPreflight {
             throw new UnsupportedFeatureException("the metadata directory " + node.metadataLogDir() + " was written by"
                     + " Apache Kafka or another release of Seedlog, and " + e.getMessage() + ". All files are kept."
                     + " Start that version again, and change these levels with its kafka-features.sh, such as 'disable"
-                    + " --feature group.version'; see specs/guides/upgrade.md, \"From Apache Kafka\"");
+                    + " --feature share.version'; see specs/guides/upgrade.md, \"From Apache Kafka\"");
         }
     }
 

@@ -58,11 +58,11 @@ class UpdateFeaturesHandlerTest {
     void anUpgradeToAReleaseOmitsUnimplementedFeatures() {
         int latest = MetadataVersion.LATEST.level();
         set(update(MetadataVersion.FEATURE, latest, UPGRADE), update(SupportedFeatures.KRAFT, 1, UPGRADE),
-                update(ELR, 1, UPGRADE), update(SupportedFeatures.GROUP, 1, UPGRADE),
+                update(ELR, 1, UPGRADE),
                 update(SupportedFeatures.SHARE, 1, UPGRADE), update(SupportedFeatures.STREAMS, 1, UPGRADE));
         assertEquals(List.of(latest, 1, 0), List.of(level(MetadataVersion.FEATURE), level(ELR),
-                level(SupportedFeatures.GROUP)));
-        rejected(update(SupportedFeatures.GROUP, 1, UPGRADE));
+                level(SupportedFeatures.SHARE)));
+        rejected(update(SupportedFeatures.SHARE, 1, UPGRADE));
     }
 
     @Test
@@ -114,7 +114,7 @@ class UpdateFeaturesHandlerTest {
 
     @Test
     void allChangeOrNone() {
-        assertTrue(rejected(update(ELR, 1, UPGRADE), update("group.version", 1, UPGRADE)).contains("group.version"));
+        assertTrue(rejected(update(ELR, 1, UPGRADE), update("share.version", 1, UPGRADE)).contains("share.version"));
         assertEquals(0, level(ELR));
     }
 

@@ -9,8 +9,8 @@ import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
-import dev.seedlog.group.GroupEnv;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.TestMetadata;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.log.LogWorld;
@@ -84,8 +84,9 @@ final class LedPartition {
         replicas = LoneBroker.replicas(BROKER, world, codecs, clock, timers, () -> minInsyncReplicas, producerBytes);
         GroupConfig config = new GroupConfig(6_000, 60_000, 0, 100, 4_096, 600_000, 60_000);
         coordinators = new CoordinatorRuntime<>(TOPIC, () -> image,
-                () -> new GroupMachine(config, new GroupEnv(new SeededRandom(3), Probes.NONE),
-                        new GroupCoordinatorMetrics(clock::nanoTime), new EntrySizes(TestBudgets.unlimited(clock))),
+                () -> new GroupMachine(config, new TestMetadata().env(new SeededRandom(3), Probes.NONE),
+                        new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer")),
+                        new EntrySizes(TestBudgets.unlimited(clock))),
                 new GroupRecordCodec(),
                 new ShardEnv(clock, timers, null, null, null, null, id -> rejecting, Probes.NONE),
                 codecs, logs, UnexpectedFailures.forbidden());

@@ -8,6 +8,7 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
 import dev.seedlog.group.classic.ClassicGroups;
+import dev.seedlog.group.consumer.ConsumerGroups;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.machine.Command;
@@ -27,6 +28,7 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.wire.WireWriter;
+import dev.seedlog.wire.message.ConsumerGroupDescribeResponse;
 import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.ListGroupsResponse;
@@ -39,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.agrona.ExpandableArrayBuffer;
 
 /** A coordinator with its clock and its log in memory. Appends are committed at once, unless a test delays them. */
@@ -57,9 +60,10 @@ final class GroupStory {
 
     final FakeClock clock = new FakeClock();
     final MemoryLog<GroupRecord> log = new MemoryLog<>();
+    final TestMetadata metadata = new TestMetadata();
     private final TimerQueue timers = new TimerQueue(clock);
     private final SeededRandom random = new SeededRandom(7);
-    final GroupCoordinatorMetrics metrics = new GroupCoordinatorMetrics(clock::nanoTime);
+    final GroupCoordinatorMetrics metrics = new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer"));
     private GroupConfig config;
     private GroupMachine machine;
     private MachineHost<GroupRecord> host;
@@ -75,7 +79,7 @@ final class GroupStory {
     GroupStory(int maxSize) {
         clock.advanceMillis(1_000_000);
         limit(maxSize);
-        begin();
+        begin(record -> true);
     }
 
     void limit(int maxSize) {
@@ -141,19 +145,27 @@ final class GroupStory {
 
     /** Replaces the coordinator by a new one, which loads the committed records. */
     void failOver() {
-        host.end();
-        log.regain();
-        begin();
+        failOver(record -> true);
     }
 
-    private void begin() {
-        machine = new GroupMachine(config, new GroupEnv(random.fork("epoch " + epoch), Probes.NONE), metrics,
+    /** Like {@link #failOver()}, for a replica on which compaction has left only some records. */
+    void failOver(Predicate<GroupRecord> isKept) {
+        host.end();
+        log.regain();
+        begin(isKept);
+    }
+
+    private void begin(Predicate<GroupRecord> isKept) {
+        machine = new GroupMachine(config, metadata.env(random.fork("epoch " + epoch), Probes.NONE), metrics,
                 new EntrySizes(budget));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);
         host.begin(++epoch);
         for (int i = 0; i < log.records().size(); i++) {
-            host.replay(reread(log.records().get(i)), i);
+            GroupRecord record = isKept.test(log.records().get(i)) ? reread(log.records().get(i)) : null;
+            if (record != null) {
+                host.replay(record, i);
+            }
         }
         host.loaded();
         if (host.state() != MachineState.ACTIVE) {
@@ -165,6 +177,12 @@ final class GroupStory {
         var reply = submit(groups -> groups.of(ClassicGroups.class).describe(groupId, knowsNotFound));
         settle();
         return reply;
+    }
+
+    ConsumerGroupDescribeResponse.DescribedGroup consumerGroup() {
+        var reply = submit(groups -> groups.of(ConsumerGroups.class).describe(GROUP));
+        settle();
+        return reply.response();
     }
 
     String state() {

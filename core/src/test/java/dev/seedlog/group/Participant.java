@@ -1,7 +1,7 @@
 package dev.seedlog.group;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.group.classic.ClassicGroups;
+import dev.seedlog.group.classic.ClassicApis;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
@@ -110,7 +110,8 @@ final class Participant {
                 .groupInstanceId(instanceId).sessionTimeoutMs(sessionMs).rebalanceTimeoutMs(rebalanceMs)
                 .protocolType(protocolType).protocols(protocols).build();
         JoinCommand command = new JoinCommand(request, joinVersion, new ClientIdentity(name, "/10.0.0.1"));
-        Recorder<JoinGroupResponse> reply = story.submit(groups -> groups.of(ClassicGroups.class).join(command));
+        Recorder<JoinGroupResponse> reply =
+                story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).join(command));
         story.settle();
         return reply;
     }
@@ -154,19 +155,23 @@ final class Participant {
         SyncGroupRequest request = SyncGroupRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationId(generation).protocolType(type).protocolName(protocol)
                 .assignments(assignments).build();
-        Recorder<SyncGroupResponse> reply = story.submit(groups -> groups.of(ClassicGroups.class).sync(request));
+        Recorder<SyncGroupResponse> reply =
+                story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).sync(request));
         story.settle();
         return reply;
     }
 
     ErrorCode heartbeat() {
-        return heartbeatError(beating());
+        Recorder<ErrorCode> reply = beating();
+        story.settle();
+        return heartbeatError(reply);
     }
 
     Recorder<ErrorCode> beating() {
         return story.submit(
-                groups -> groups.of(ClassicGroups.class).heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
-                        .memberId(memberId).groupInstanceId(instanceId).generationId(generation).build()));
+                groups -> groups.of(ClassicApis.class, GroupStory.GROUP)
+                        .heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
+                                .memberId(memberId).groupInstanceId(instanceId).generationId(generation).build()));
     }
 
     static ErrorCode heartbeatError(Recorder<ErrorCode> reply) {
@@ -187,7 +192,7 @@ final class Participant {
 
     Recorder<LeaveGroupResponse> leaving(String asMember, String asInstance) {
         Recorder<LeaveGroupResponse> reply =
-                story.submit(groups -> groups.of(ClassicGroups.class).leave(GroupStory.GROUP,
+                story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).leave(GroupStory.GROUP,
                         List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(asMember)
                                 .groupInstanceId(asInstance)
                                 .build())));

@@ -15,14 +15,15 @@ class ClusterFeaturesTest {
     @Test
     void aNewClusterHasTheFeaturesOfItsRelease() {
         assertEquals(MetadataVersion.LATEST, ClusterFeatures.LATEST.version());
-        assertEquals(Map.of(ELR, (short) 1, "transaction.version", (short) 2), ClusterFeatures.LATEST.levels());
+        assertEquals(Map.of(ELR, (short) 1, "group.version", (short) 1, "transaction.version", (short) 2),
+                ClusterFeatures.LATEST.levels());
     }
 
     @Test
     void anEarlierReleaseHasNewerFeaturesOnlyIfSet() {
         ClusterFeatures before = ClusterFeatures.byDefault(MetadataVersion.parse("4.0"));
 
-        assertEquals(Map.of("transaction.version", (short) 2), before.levels());
+        assertEquals(Map.of("group.version", (short) 1, "transaction.version", (short) 2), before.levels());
         assertTrue(ClusterFeatures.byDefault(MetadataVersion.parse("3.9")).levels().isEmpty());
         assertEquals((short) 1, ClusterFeatures.of("4.0", List.of(ELR + "=1"), false).levels().get(ELR));
     }
@@ -37,7 +38,7 @@ class ClusterFeaturesTest {
 
     @Test
     void aLevelOfZeroDisablesAFeature() {
-        List<String> settings = List.of(ELR + "=0", "transaction.version=0", "share.version=0");
+        List<String> settings = List.of(ELR + "=0", "transaction.version=0", "group.version=0", "share.version=0");
 
         assertTrue(ClusterFeatures.of(null, settings, false).levels().isEmpty());
     }
@@ -47,7 +48,7 @@ class ClusterFeaturesTest {
         assertRejected("4.3", ELR, "is not a feature and its level");
         assertRejected("4.3", ELR + "=x", "is not a level");
         assertRejected("4.3", ELR + "=2", "supported are levels 0 to 1");
-        assertRejected("4.3", "group.version=1", "leave it out, or write group.version=0");
+        assertRejected("4.3", "share.version=1", "leave it out, or write share.version=0");
         assertRejected("4.3", "transactions.version=0", "the features are");
         assertRejected("4.3", "metadata.version=7", "give either a release version or metadata.version");
         assertRejected("4.3", "kraft.version=1", "the level is 0 with controller.quorum.voters");

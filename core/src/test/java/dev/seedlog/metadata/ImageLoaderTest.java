@@ -99,9 +99,9 @@ class ImageLoaderTest {
 
     @Test
     void anUnsupportedFinalizedFeatureStopsThePublication() {
-        loader.records(0, 1, 0, List.of(ImageSnapshot.feature("group.version", (short) 1)));
+        loader.records(0, 1, 0, List.of(ImageSnapshot.feature("share.version", (short) 1)));
         assertThrows(UnsupportedFeatureException.class, loader::publish);
-        loader.records(1, 1, 0, List.of(ImageSnapshot.feature("group.version", (short) 0)));
+        loader.records(1, 1, 0, List.of(ImageSnapshot.feature("share.version", (short) 0)));
 
         assertEquals(MetadataImage.EMPTY, loader.publish().after());
     }

@@ -127,7 +127,7 @@ class RecordApplierTest {
 
         assertTrue(
                 rejected.getMessage().endsWith("from.the.moon=2 (supported here: 0 to 0); group.version=2 (supported "
-                        + "here: 0 to 0); share.version=2 (supported here: 0 to 0)"),
+                        + "here: 0 to 1); share.version=2 (supported here: 0 to 0)"),
                 rejected.getMessage());
     }
 

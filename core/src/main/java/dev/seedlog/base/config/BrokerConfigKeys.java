@@ -53,6 +53,12 @@ public final class BrokerConfigKeys {
     public static final ConfigKey EARLY_START_LISTENERS = key("early.start.listeners");
     public static final ConfigKey FETCH_MAX_BYTES = key("fetch.max.bytes");
     public static final ConfigKey FOLLOWER_REPLICATION_THROTTLED_RATE = key("follower.replication.throttled.rate");
+    public static final ConfigKey GROUP_CONSUMER_ASSIGNORS = key("group.consumer.assignors");
+    public static final ConfigKey GROUP_CONSUMER_MAX_SIZE = key("group.consumer.max.size");
+    public static final ConfigKey GROUP_CONSUMER_MIGRATION_POLICY = key("group.consumer.migration.policy");
+    public static final ConfigKey GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS =
+            key("group.consumer.regex.refresh.interval.ms");
+    public static final ConfigKey GROUP_COORDINATOR_REBALANCE_PROTOCOLS = key("group.coordinator.rebalance.protocols");
     public static final ConfigKey GROUP_INITIAL_REBALANCE_DELAY_MS = key("group.initial.rebalance.delay.ms");
     public static final ConfigKey GROUP_MAX_SESSION_TIMEOUT_MS = key("group.max.session.timeout.ms");
     public static final ConfigKey GROUP_MAX_SIZE = key("group.max.size");

@@ -1,12 +1,12 @@
 package dev.seedlog.base.config;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Limits that contradict each other. Those that stop the start of Kafka are rejected; others give a warning. */
 public final class ConfigLimits {
 
-    private static final ConfigKey GROUP_PROTOCOLS =
-            ConfigDefinition.BROKER.key("group.coordinator.rebalance.protocols");
+    private static final ConfigKey GROUP_PROTOCOLS = BrokerConfigKeys.GROUP_COORDINATOR_REBALANCE_PROTOCOLS;
 
     private ConfigLimits() {
     }
@@ -52,7 +52,10 @@ public final class ConfigLimits {
     static List<String> warnings(Config config) {
         ConfigKey min = BrokerConfigKeys.GROUP_MIN_SESSION_TIMEOUT_MS;
         ConfigKey max = BrokerConfigKeys.GROUP_MAX_SESSION_TIMEOUT_MS;
-        return config.getLong(min) <= config.getLong(max) ? List.of()
-                : List.of("no consumer can join a group, because " + min + " exceeds " + max);
+        List<String> warnings = new ArrayList<>(ConsumerAssignorNames.warnings(config));
+        if (config.getLong(min) > config.getLong(max)) {
+            warnings.add("no consumer can join a group, because " + min + " exceeds " + max);
+        }
+        return warnings;
     }
 }

@@ -36,7 +36,40 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
         }
     }
 
-    /** A group has a new generation. */
+    /** A group with member epochs has a target assignment for a new epoch, or has lost its last member. */
+    record TargetAssigned(Subject subject, int epoch, int members, String assignor, String reason)
+            implements CoordinatorEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Group {}: epoch {}, members {}, assignor {} ({})", subject.name(), epoch, members, assignor,
+                    reason);
+        }
+    }
+
+    /**
+     * A member has a new epoch or other partitions. Its epoch is -1 if it has left, and -2 if it will return.
+     *
+     * @param assigned the first of the partitions that it may keep, such as "orders-0 orders-1"
+     * @param revoking the same for those that it must revoke
+     */
+    record MemberAssigned(Subject subject, String member, int epoch, String assigned, String revoking)
+            implements CoordinatorEvent {
+        @Override
+        public void log(Logger to) {
+            to.debug("Group {}: member {} has epoch {}, keeps [{}], revokes [{}]", subject.name(), member, epoch,
+                    assigned, revoking);
+        }
+    }
+
+    /** A group with members has changed its type. */
+    record Converted(Subject subject, String type, int members) implements CoordinatorEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Group {}: converted to the {} protocol with {} classic members", subject.name(), type, members);
+        }
+    }
+
+    /** A classic group has a new generation. */
     record Rebalanced(Subject subject, int generation, int members, String protocol, String reason)
             implements CoordinatorEvent {
         @Override

@@ -8,6 +8,7 @@ import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
+import dev.seedlog.group.RebalanceReasons;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.ErrorCode;
@@ -30,7 +31,6 @@ import org.pcollections.TreePSet;
 final class ClassicGroup implements Group {
 
     static final String TYPE_NAME = "classic";
-    private static final String CONSUMER = "consumer";
 
     static final int NO_GENERATION = 0;
     private static final int OVERHEAD_BYTES = 512;
@@ -153,7 +153,7 @@ final class ClassicGroup implements Group {
 
     @Override
     public boolean isConsumerGroup() {
-        return CONSUMER.equals(protocolType);
+        return EmbeddedProtocol.TYPE.equals(protocolType);
     }
 
     @Override
@@ -341,6 +341,13 @@ final class ClassicGroup implements Group {
         }
     }
 
+    /** Continues the generation of a converted group, which no member has led. */
+    void resumeWithoutLeader(int lastGeneration, String commonProtocol) {
+        generation = lastGeneration;
+        protocol = commonProtocol;
+        leaderId = null;
+    }
+
     /** Whether a client with these protocols may join. */
     boolean accepts(String joinerProtocolType, List<Protocol> protocols) {
         if (joinerProtocolType.isEmpty() || protocols.isEmpty()) {
@@ -403,8 +410,8 @@ final class ClassicGroup implements Group {
     }
 
     @Override
-    public GroupRecord toTombstone() {
-        return new GroupRecord(CoordinatorRecordType.GROUP_METADATA, key(), null);
+    public List<GroupRecord> tombstones() {
+        return List.of(new GroupRecord(CoordinatorRecordType.GROUP_METADATA, key(), null));
     }
 
     /**

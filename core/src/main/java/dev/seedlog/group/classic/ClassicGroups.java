@@ -2,9 +2,7 @@ package dev.seedlog.group.classic;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.group.Group;
-import dev.seedlog.group.GroupConfig;
-import dev.seedlog.group.GroupCoordinatorMetrics;
-import dev.seedlog.group.GroupEnv;
+import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.Groups;
@@ -26,9 +24,8 @@ import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.List;
 
 /** The groups of a coordinator that use the classic protocol. Each API has its own class. */
-public final class ClassicGroups implements Groups {
+public final class ClassicGroups implements Groups, ClassicApis {
 
-    private final GroupConfig config;
     private final RandomSource random;
     private final MachineTimers<GroupRecord> timers;
     private final GroupStore groups;
@@ -40,36 +37,34 @@ public final class ClassicGroups implements Groups {
     private final DescribeGroups describeGroups;
 
     /** Serves the classic groups in a store. */
-    public ClassicGroups(GroupConfig config, GroupEnv env, GroupStore groups, MachineTimers<GroupRecord> timers,
-            GroupCoordinatorMetrics metrics) {
-        this.config = config;
-        this.random = env.random();
-        this.timers = timers;
-        this.groups = groups;
+    public ClassicGroups(GroupContext context) {
+        random = context.env().random();
+        timers = context.timers();
+        groups = context.groups();
         describeGroups = new DescribeGroups(groups);
-        rebalance = new Rebalance(config, groups, timers, env.probes());
-        joinGroup = new JoinGroup(config, groups, rebalance);
-        syncGroup = new SyncGroup(groups, rebalance, metrics);
+        rebalance = new Rebalance(context.config(), groups, timers, context.env().probes());
+        joinGroup = new JoinGroup(context.config(), groups, rebalance);
+        syncGroup = new SyncGroup(groups, rebalance, context.metrics());
         leaveGroup = new LeaveGroup(groups, rebalance);
         commitPermission = new CommitPermission(groups, rebalance);
     }
 
-    /** JoinGroup. The response waits for the next generation. */
+    @Override
     public Command<GroupRecord, JoinGroupResponse> join(JoinCommand command) {
         return at -> joinGroup.decide(command, command.memberId().isEmpty() ? MemberIds.randomUuid(random) : null, at);
     }
 
-    /** SyncGroup. The response waits until the assignment is committed. */
+    @Override
     public Command<GroupRecord, SyncGroupResponse> sync(SyncGroupRequest request) {
         return at -> syncGroup.sync(request, at);
     }
 
-    /** Heartbeat: NONE, or REBALANCE_IN_PROGRESS if the member has to join again. */
+    @Override
     public Command<GroupRecord, ErrorCode> heartbeat(HeartbeatRequest request) {
         return at -> syncGroup.heartbeat(request, at);
     }
 
-    /** LeaveGroup. */
+    @Override
     public Command<GroupRecord, LeaveGroupResponse> leave(String groupId,
             List<LeaveGroupRequest.MemberIdentity> leavers) {
         return at -> leaveGroup.decide(groupId, leavers, at);
@@ -108,12 +103,7 @@ public final class ClassicGroups implements Groups {
     /** All sessions restart, because this node received no heartbeats before. */
     @Override
     public void activate(String groupId, DecisionBuilder<GroupRecord> decision) {
-        ClassicGroup group = ClassicGroup.require(groups, groupId);
-        group.members().forEach(member -> rebalance.renewSession(group, member, decision));
-        if (group.size() > config.maxSize()) {
-            // group.max.size was lowered. The members that join first stay.
-            rebalance.start(groups.putIfAccepted(group.copy(), decision), "group.max.size was lowered", decision);
-        }
+        rebalance.resume(groups.putIfAccepted(ClassicGroup.require(groups, groupId).copy(), decision), decision);
     }
 
     @Override

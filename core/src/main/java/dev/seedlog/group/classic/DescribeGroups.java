@@ -27,7 +27,9 @@ final class DescribeGroups {
         if (!(groups.find(groupId) instanceof ClassicGroup group)) {
             response.groupState(GroupState.DEAD.text());
             return knowsNotFound ? response.errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
-                    .errorMessage("Group " + groupId + " not found.").build() : response.build();
+                    .errorMessage("Group " + groupId
+                            + (groups.find(groupId) == null ? " not found." : " is not a classic group."))
+                    .build() : response.build();
         }
         boolean stable = group.is(GroupState.STABLE);
         List<DescribeGroupsResponse.DescribedGroupMember> members = new ArrayList<>(group.size());

@@ -1,6 +1,9 @@
 package dev.seedlog.group.classic;
 
 import dev.seedlog.group.ClientIdentity;
+import dev.seedlog.group.GroupConfig;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +15,9 @@ public final class JoinCommand {
     private static final short FIRST_VERSION_WITH_REBALANCE_TIMEOUT = 1;
     private static final short FIRST_VERSION_THAT_BRINGS_ID = 4;
     private static final short FIRST_VERSION_THAT_SKIPS_ASSIGNMENT = 9;
+
+    /** Clients have a few assignors. The work to find a common one grows with the square of their number. */
+    private static final int MAX_PROTOCOLS = 32;
 
     private final JoinGroupRequest request;
     private final short version;
@@ -25,36 +31,51 @@ public final class JoinCommand {
         this.client = client;
         List<Protocol> owned = new ArrayList<>(request.protocols().size());
         for (JoinGroupRequest.JoinGroupRequestProtocol each : request.protocols()) {
-            owned.add(new Protocol(each.name(), ClassicGroup.owned(each.metadata())));
+            owned.add(Protocol.copyOf(each.name(), each.metadata()));
         }
         this.protocols = List.copyOf(owned);
     }
 
-    String groupId() {
+    /**
+     * Checks all that does not depend on the group.
+     *
+     * @throws RejectedException with INVALID_SESSION_TIMEOUT or INCONSISTENT_GROUP_PROTOCOL
+     */
+    public void validate(GroupConfig config) {
+        // The timeout must lie between group.min.session.timeout.ms and group.max.session.timeout.ms.
+        if (sessionTimeoutMs() < config.minSessionTimeoutMs() || sessionTimeoutMs() > config.maxSessionTimeoutMs()) {
+            throw new RejectedException(ErrorCode.INVALID_SESSION_TIMEOUT, null);
+        }
+        if (protocols.size() > MAX_PROTOCOLS) {
+            throw new RejectedException(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, null);
+        }
+    }
+
+    public String groupId() {
         return request.groupId();
     }
 
-    String memberId() {
+    public String memberId() {
         return request.memberId();
     }
 
-    @Nullable String instanceId() {
+    public @Nullable String instanceId() {
         return request.groupInstanceId();
     }
 
-    String protocolType() {
+    public String protocolType() {
         return request.protocolType();
     }
 
-    List<Protocol> protocols() {
+    public List<Protocol> protocols() {
         return protocols;
     }
 
-    ClientIdentity client() {
+    public ClientIdentity client() {
         return client;
     }
 
-    int sessionTimeoutMs() {
+    public int sessionTimeoutMs() {
         return request.sessionTimeoutMs();
     }
 
@@ -62,7 +83,7 @@ public final class JoinCommand {
         return new Member.Settings(rebalanceTimeoutMs(), sessionTimeoutMs(), protocols);
     }
 
-    private int rebalanceTimeoutMs() {
+    public int rebalanceTimeoutMs() {
         boolean isSet = version >= FIRST_VERSION_WITH_REBALANCE_TIMEOUT && request.rebalanceTimeoutMs() >= 0;
         return isSet ? request.rebalanceTimeoutMs() : request.sessionTimeoutMs();
     }
@@ -73,7 +94,7 @@ public final class JoinCommand {
     }
 
     /** Whether a new member first gets its id and has to join again with it (KIP-394). */
-    boolean mustBringId() {
+    public boolean mustBringId() {
         return version >= FIRST_VERSION_THAT_BRINGS_ID;
     }
 

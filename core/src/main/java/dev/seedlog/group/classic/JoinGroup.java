@@ -3,6 +3,7 @@ package dev.seedlog.group.classic;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
@@ -12,6 +13,7 @@ import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides on JoinGroup requests. Most responses wait for the next generation. */
 final class JoinGroup {
-
-    /** Clients have a few assignors. The work to find a common one grows with the square of their number. */
-    private static final int MAX_PROTOCOLS = 32;
 
     private final GroupConfig config;
     private final GroupStore groups;
@@ -39,28 +38,42 @@ final class JoinGroup {
      * @param uuid the random part of a new member id
      */
     Decision<GroupRecord, JoinGroupResponse> decide(JoinCommand command, @Nullable String uuid, DecisionPoint at) {
-        // The timeout must lie between group.min.session.timeout.ms and group.max.session.timeout.ms.
-        if (command.sessionTimeoutMs() < config.minSessionTimeoutMs()
-                || command.sessionTimeoutMs() > config.maxSessionTimeoutMs()) {
-            throw rejected(ErrorCode.INVALID_SESSION_TIMEOUT);
-        }
-        ClassicGroup known = groups.find(command.groupId(), ClassicGroup.class);
-        if (known == null && !command.memberId().isEmpty()) {
-            throw rejected(ErrorCode.UNKNOWN_MEMBER_ID);
-        }
+        command.validate(config);
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
-        ClassicGroup group = groups.putIfAccepted(
-                known == null ? new ClassicGroup(command.groupId(), at.epochMillis()) : known.copy(), decision);
+        ClassicGroup group = draft(command, decision);
         if (!hasRoom(group, command)) {
             return decision.atomic(rejectFullGroup(group, command, decision));
         }
-        if (command.protocols().size() > MAX_PROTOCOLS || !group.accepts(command.protocolType(), command.protocols())) {
+        if (!group.accepts(command.protocolType(), command.protocols())) {
             throw rejected(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         }
         JoinGroupResponse response = command.memberId().isEmpty()
                 ? joinNew(group, command, uuid, decision) : joinKnown(group, command, decision);
         rebalance.completeIfAllJoined(group, decision);
         return response == null ? decision.deferred() : decision.atomic(response);
+    }
+
+    /** The group of a join. It may be new, or replace an empty group of another type, whose offsets stay. */
+    private ClassicGroup draft(JoinCommand command, DecisionBuilder<GroupRecord> decision) {
+        Group known = groups.find(command.groupId());
+        if (known instanceof ClassicGroup classic) {
+            return groups.putIfAccepted(classic.copy(), decision);
+        }
+        if (known != null && !known.isEmpty()) {
+            throw rejected(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+        }
+        if (!command.memberId().isEmpty()) {
+            throw rejected(ErrorCode.UNKNOWN_MEMBER_ID);
+        }
+        ClassicGroup group = new ClassicGroup(command.groupId(), decision.at().epochMillis());
+        if (known == null) {
+            return groups.putIfAccepted(group, decision);
+        }
+        known.tombstones().forEach(decision::append);
+        // Without this record, the next coordinator would load offsets without a group, and never expire them.
+        decision.append(group.toRecord(Collections.emptyMap(), decision.at().epochMillis()));
+        groups.putWithRecords(group, decision);
+        return group;
     }
 
     /** The response; null if the new member waits for the next generation. */

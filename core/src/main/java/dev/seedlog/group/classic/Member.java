@@ -18,7 +18,6 @@ record Member(String id, @Nullable String instanceId, ClientIdentity client, Set
         long waitingJoin, long waitingSync, Progress progress) {
 
     private static final int OVERHEAD_BYTES = 512;
-    private static final int PROTOCOL_OVERHEAD_BYTES = 128;
 
     /**
      * The values of its last JoinGroup.
@@ -90,12 +89,8 @@ record Member(String id, @Nullable String instanceId, ClientIdentity client, Set
 
     /** An estimate of the heap that the member takes. */
     long sizeBytes() {
-        long sizeBytes = OVERHEAD_BYTES + StateBudget.sizeBytes(id) + StateBudget.sizeBytes(instanceId)
-                + StateBudget.sizeBytes(client.id()) + assignment.lengthBytes();
-        for (Protocol each : protocols()) {
-            sizeBytes += PROTOCOL_OVERHEAD_BYTES + StateBudget.sizeBytes(each.name()) + each.metadata().lengthBytes();
-        }
-        return sizeBytes;
+        return OVERHEAD_BYTES + StateBudget.sizeBytes(id) + StateBudget.sizeBytes(instanceId)
+                + StateBudget.sizeBytes(client.id()) + assignment.lengthBytes() + Protocol.sizeBytes(protocols());
     }
 
     /** Whether the member has sent this metadata for a protocol. */

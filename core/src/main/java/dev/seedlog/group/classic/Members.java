@@ -2,9 +2,8 @@ package dev.seedlog.group.classic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.group.Multiset;
 import java.util.Collection;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -18,7 +17,7 @@ final class Members {
     private TreePMap<String, Long> arrivalById = TreePMap.empty();
     private TreePMap<String, String> idByInstance = TreePMap.empty();
     /** The number of members that support each protocol. */
-    private TreePMap<String, Integer> supporters = TreePMap.empty();
+    private Multiset<String> supporters = Multiset.empty();
     private int joining;
     private int synced;
     private long sizeBytes;
@@ -66,7 +65,7 @@ final class Members {
     }
 
     boolean allSupport(String protocol) {
-        return supporters.getOrDefault(protocol, 0) == size();
+        return supporters.count(protocol) == size();
     }
 
     long sizeBytes() {
@@ -103,12 +102,6 @@ final class Members {
         joining += member.isJoining() ? sign : 0;
         synced += member.isSynced() ? sign : 0;
         sizeBytes += sign * member.sizeBytes();
-        // A client may name a protocol twice.
-        Set<String> names = new TreeSet<>();
-        member.protocols().forEach(protocol -> names.add(protocol.name()));
-        for (String name : names) {
-            int count = supporters.getOrDefault(name, 0) + sign;
-            supporters = count == 0 ? supporters.minus(name) : supporters.plus(name, count);
-        }
+        supporters = supporters.plusAll(Protocol.names(member.protocols()), sign);
     }
 }

@@ -10,6 +10,7 @@ import dev.seedlog.env.event.Subject;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
+import dev.seedlog.group.RebalanceReasons;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.MachineTimers;
@@ -65,6 +66,28 @@ final class Rebalance {
             case DEAD -> {
             }
         }
+    }
+
+    /** Starts the sessions of a group that was loaded or converted, and a rebalance if it needs one. */
+    void resume(ClassicGroup group, DecisionBuilder<GroupRecord> decision) {
+        group.members().forEach(member -> renewSession(group, member, decision));
+        if (group.size() > config.maxSize()) {
+            // group.max.size was lowered. The members that join first stay.
+            start(group, "group.max.size was lowered", decision);
+        } else if (group.size() > 0 && group.leaderId() == null) {
+            start(group, "downgraded from the consumer protocol", decision);
+        }
+    }
+
+    /** Stops all timers of a group that another one replaces, and has its waiting members join again. */
+    void abandon(ClassicGroup group, DecisionBuilder<GroupRecord> decision) {
+        for (Member member : group.members()) {
+            cancel(GroupTimer.session(group, member.id()), decision);
+            rejectWaiting(member, ErrorCode.REBALANCE_IN_PROGRESS, decision);
+        }
+        group.pendingMembers().forEach(memberId -> cancel(GroupTimer.pendingMember(group, memberId), decision));
+        cancel(GroupTimer.join(group), decision);
+        cancel(GroupTimer.sync(group), decision);
     }
 
     /** Starts the next generation if all members have joined. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupConfig;
+import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupEnv;
 import dev.seedlog.group.GroupRecord;
@@ -38,6 +39,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +72,9 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
         pending = new PendingOffsets(sizes);
         offsetFetch = new OffsetFetch(offsets, pending);
         groups = new GroupStore(sizes);
+        GroupContext context = new GroupContext(config, env, groups, timers, metrics);
         for (GroupType type : GroupType.values()) {
-            types.put(type, type.factory().create(config, env, groups, timers, metrics));
+            types.put(type, type.create(context));
         }
         offsetCommit = new OffsetCommit(config, metrics);
         expiration = new GroupExpiration(config, groups, offsets, pending, timers, metrics);
@@ -81,6 +84,13 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     /** The groups of one type, for its own APIs. */
     public <G extends Groups> G of(Class<G> type) {
         return type.cast(first(type::isInstance));
+    }
+
+    /** The rules for APIs that several types serve: those of the group's type if it has members, or else the first. */
+    public <A> A of(Class<A> apis, String groupId) {
+        Group group = groups.find(groupId);
+        Groups own = group == null || group.isEmpty() ? null : typeOf(groupId);
+        return apis.cast(apis.isInstance(own) ? own : first(apis::isInstance));
     }
 
     private Groups of(GroupType type) {
@@ -127,7 +137,10 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
      */
     public Command<GroupRecord, OffsetFetchResponse.OffsetFetchResponseGroup> fetch(
             OffsetFetchRequest.OffsetFetchRequestGroup request, boolean requireStable) {
-        return at -> Decision.read(offsetFetch.fetch(request, requireStable));
+        return at -> {
+            typeOf(request.groupId()).requireFetchPermission(request);
+            return Decision.read(offsetFetch.fetch(request, requireStable));
+        };
     }
 
     /** ListGroups. */
@@ -145,9 +158,9 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
         return at -> expiration.deleteOffsets(request, at);
     }
 
-    /** The state of each group, for metrics. */
-    public List<String> groupStates() {
-        return groups.all().stream().map(Group::stateName).toList();
+    /** Passes on all groups, for metrics. */
+    public void forEachGroup(Consumer<Group> action) {
+        groups.all().forEach(action);
     }
 
     /** Passes on all committed offsets, for metrics. */
@@ -178,7 +191,11 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     @Override
     public void apply(GroupRecord record, long offset) {
         if (!(record.key() instanceof OffsetCommitKey key)) {
-            of(requireNonNull(GroupType.owning(record.type()))).apply(record);
+            // Some tombstones delete records that only Kafka writes.
+            GroupType type = groups.isApplied(offset) ? null : GroupType.owning(record.type());
+            if (type != null) {
+                of(type).apply(record);
+            }
         } else if (record.producer() != null && record.value() instanceof OffsetCommitValue value) {
             // The group exists from now on, as in Kafka, and can be deleted before the transaction ends.
             createIfAbsent(key.group(), value.commitTimestamp());

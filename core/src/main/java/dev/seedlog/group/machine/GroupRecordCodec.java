@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Encodes the records of {@code __consumer_offsets}. A key starts with the number of its type, a value with its
  * version.
  *
- * <p>Values have version 3, which every Kafka since 2.1 reads. Offsets with their own expiry need version 1. Offsets
+ * <p>The records of modern groups have only version 0. Other values have version 3, which every Kafka since 2.1 reads. Offsets with their own expiry need version 1. Offsets
  * with a topic id have version 4, which every Kafka since 3.5 reads (KIP-915).
  */
 public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
 
     private static final short KEY_VERSION = 0;
+    private static final short MODERN_VERSION = 0;
     private static final short VALUE_VERSION = 3;
     private static final short OFFSET_WITH_EXPIRY_VERSION = 1;
     private static final short OFFSET_WITH_TOPIC_ID_VERSION = 4;
@@ -75,7 +76,7 @@ public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
 
     private static short valueVersion(GroupRecord record) {
         if (!(record.value() instanceof OffsetCommitValue offset)) {
-            return VALUE_VERSION;
+            return record.type() == CoordinatorRecordType.GROUP_METADATA ? VALUE_VERSION : MODERN_VERSION;
         }
         return offset.expireTimestamp() != NO_EXPIRY ? OFFSET_WITH_EXPIRY_VERSION
                 : offset.topicId().isZero() ? VALUE_VERSION : OFFSET_WITH_TOPIC_ID_VERSION;

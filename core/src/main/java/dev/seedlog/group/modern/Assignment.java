@@ -1,5 +1,7 @@
 package dev.seedlog.group.modern;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.wire.IntList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -218,6 +220,16 @@ public final class Assignment<K extends Comparable<K>> {
         public Builder<K> addAll(K topic, IntList partitions) {
             for (int i = 0; i < partitions.size(); i++) {
                 add(topic, partitions.getInt(i));
+            }
+            return this;
+        }
+
+        /** Adds the partitions of a record. One from before KIP-1251 has no epochs, so the member's epoch counts. */
+        public Builder<K> addRecorded(K topic, IntList partitions, @Nullable IntList epochs, int memberEpoch) {
+            boolean hasEpochs = epochs != null && epochs.size() == partitions.size();
+            for (int i = 0; i < partitions.size(); i++) {
+                add(topic, partitions.getInt(i),
+                        hasEpochs ? requireNonNull(epochs).getInt(i) : Math.max(0, memberEpoch));
             }
             return this;
         }

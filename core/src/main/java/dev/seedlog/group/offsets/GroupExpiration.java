@@ -68,7 +68,7 @@ public final class GroupExpiration {
                 for (OffsetCommitKey open : pending.ofGroup(groupId)) {
                     decision.append(OffsetStore.record(groupId, open.topic(), open.partition(), null));
                 }
-                decision.append(requireNonNull(group).toTombstone());
+                requireNonNull(group).tombstones().forEach(decision::append);
             }
             results.add(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId).errorCode(error.code())
                     .build());
@@ -175,7 +175,7 @@ public final class GroupExpiration {
                 && isExpired(offset, left, decision.at().epochMillis()), decision);
         decision.change(() -> metrics.offsetsExpired(forgotten));
         if (forgotten == count(group.id()) && empty && !group.hasPendingMembers()) {
-            decision.append(group.toTombstone());
+            group.tombstones().forEach(decision::append);
         }
     }
 

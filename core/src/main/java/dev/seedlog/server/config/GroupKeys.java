@@ -7,11 +7,11 @@ import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigSynonym;
+import dev.seedlog.base.config.GroupConfigKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -73,19 +73,16 @@ final class GroupKeys {
         return ((Number) requireNonNull(values.get(name))).longValue();
     }
 
-    /** The limits of consumer.x are group.consumer.min.x and group.consumer.max.x. */
     private static void checkBounds(ConfigKey key, @Nullable Number value, Config broker, List<String> problems) {
-        int dot = key.name().indexOf('.');
-        String kind = "group." + key.name().substring(0, dot);
-        String rest = key.name().substring(dot + 1);
-        Optional<ConfigKey> min = ConfigDefinition.BROKER.find(kind + ".min." + rest);
-        Optional<ConfigKey> max = ConfigDefinition.BROKER.find(
-                kind + ".max." + (rest.equals("num.standby.replicas") ? "standby.replicas" : rest));
-        if (value != null && min.isPresent() && value.longValue() < broker.getLong(min.get())) {
-            problems.add(key.name() + " must be greater than or equal to " + min.get().name());
+        if (value == null) {
+            return;
         }
-        if (value != null && max.isPresent() && value.longValue() > broker.getLong(max.get())) {
-            problems.add(key.name() + " must be less than or equal to " + max.get().name());
+        GroupConfigKey limits = GroupConfigKey.of(key.name());
+        if (limits.min() != null && value.longValue() < broker.getLong(limits.min())) {
+            problems.add(key.name() + " must be greater than or equal to " + limits.min().name());
+        }
+        if (limits.max() != null && value.longValue() > broker.getLong(limits.max())) {
+            problems.add(key.name() + " must be less than or equal to " + limits.max().name());
         }
     }
 }

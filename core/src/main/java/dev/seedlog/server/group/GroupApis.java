@@ -1,6 +1,7 @@
 package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.metadata.AclOperation;
@@ -31,8 +32,10 @@ final class GroupApis {
     private GroupApis() {
     }
 
-    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
+    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
+            DynamicGroupConfig settings) {
         registerMembership(apis, new GroupMembershipHandlers(groups, shard.partitions().grants()));
+        new ConsumerGroupHandlers(groups, settings, shard.partitions().grants()).register(apis);
         registerOffsets(apis, shard, groups);
         GroupAdminHandlers admin = new GroupAdminHandlers(groups);
         apis.serve(Api.DESCRIBE_GROUPS, DescribeGroupsRequest::read)

@@ -1,9 +1,11 @@
 package dev.seedlog.server.group;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.classic.ClassicGroups;
+import dev.seedlog.group.classic.ClassicApis;
 import dev.seedlog.group.classic.JoinCommand;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.machine.Command;
@@ -69,12 +71,15 @@ public final class GroupMembershipHandlers {
                         .protocolName(null).build());
             }
         });
-        String clientId = context.clientId() == null ? "" : context.clientId();
-        ClientIdentity client = new ClientIdentity(clientId, "/" + context.connection().remote().host());
         submit(request.groupId(),
-                groups -> groups.of(ClassicGroups.class).join(new JoinCommand(request, context.version(), client))
+                groups -> groups.join(new JoinCommand(request, context.version(), identityOf(context)))
                         .by(context.client().user()),
                 ifStillGranted(context, request.groupId(), reply));
+    }
+
+    static ClientIdentity identityOf(RequestContext context) {
+        return new ClientIdentity(requireNonNullElse(context.clientId(), ""),
+                "/" + context.connection().remote().host());
     }
 
     void sync(RequestContext context, SyncGroupRequest request) {
@@ -89,7 +94,7 @@ public final class GroupMembershipHandlers {
             reply.reject(Rejection.of(ErrorCode.INCONSISTENT_GROUP_PROTOCOL));
             return;
         }
-        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).sync(request).by(context.client().user()),
+        submit(request.groupId(), groups -> groups.sync(request).by(context.client().user()),
                 ifStillGranted(context, request.groupId(), reply));
     }
 
@@ -127,7 +132,7 @@ public final class GroupMembershipHandlers {
                 respond(error);
             }
         });
-        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).heartbeat(request), reply);
+        submit(request.groupId(), groups -> groups.heartbeat(request), reply);
     }
 
     void leave(RequestContext context, LeaveGroupRequest request) {
@@ -150,7 +155,7 @@ public final class GroupMembershipHandlers {
                 }
             }
         });
-        submit(request.groupId(), groups -> groups.of(ClassicGroups.class).leave(request.groupId(), leavers), reply);
+        submit(request.groupId(), groups -> groups.leave(request.groupId(), leavers), reply);
     }
 
     /** The group does not exist, so each member gets UNKNOWN_MEMBER_ID. */
@@ -163,11 +168,11 @@ public final class GroupMembershipHandlers {
         return LeaveGroupResponse.builder().members(members).build();
     }
 
-    private <A> void submit(String groupId, Function<GroupMachine, Command<GroupRecord, A>> command, Reply<A> reply) {
+    private <A> void submit(String groupId, Function<ClassicApis, Command<GroupRecord, A>> command, Reply<A> reply) {
         if (groupId.isEmpty()) {
             reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
         } else {
-            coordinators.submit(groupId, command, reply);
+            coordinators.submit(groupId, groups -> command.apply(groups.of(ClassicApis.class, groupId)), reply);
         }
     }
 

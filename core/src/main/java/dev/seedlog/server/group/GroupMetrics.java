@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.consumer.ConsumerGroups;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.metric.MetricColumns;
 import dev.seedlog.metric.MetricName;
@@ -20,7 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupMetrics {
 
-    private static final List<String> STATES = List.of("Empty", "PreparingRebalance", "CompletingRebalance", "Stable");
+    private static final String CLASSIC = "classic";
+    private static final List<String> CLASSIC_STATES =
+            List.of("Empty", "PreparingRebalance", "CompletingRebalance", "Stable");
+    private static final List<ModernType> MODERN_TYPES =
+            List.of(new ModernType(ConsumerGroups.TYPE_NAME, List.of("Empty", "Assigning", "Reconciling", "Stable")));
     private static final String DOMAIN = "kafka";
     private static final String TYPE = "consumergroup";
     private static final MetricColumns GROUPS =
@@ -44,26 +49,42 @@ public final class GroupMetrics {
         this.eachPartition = eachPartition;
     }
 
+    /** A type of groups with a group epoch, and its states. */
+    private record ModernType(String name, List<String> states) {
+    }
+
+    static List<String> modernTypes() {
+        return MODERN_TYPES.stream().map(ModernType::name).toList();
+    }
+
     /** Reports the current state. */
     public void report(MetricReport report) {
-        Map<String, Integer> byState = new LinkedHashMap<>();
-        STATES.forEach(state -> byState.put(state, 0));
+        Map<String, Integer> counts = new LinkedHashMap<>();
         Lags lags = new Lags(report);
         groups.forEachMachine(machine -> {
-            machine.groupStates().forEach(state -> byState.merge(state, 1, Integer::sum));
+            machine.forEachGroup(group -> {
+                counts.merge(group.typeName(), 1, Integer::sum);
+                counts.merge(group.typeName() + group.stateName(), 1, Integer::sum);
+            });
             machine.forEachOffset(lags::add);
         });
-        int all = 0;
-        for (Map.Entry<String, Integer> entry : byState.entrySet()) {
-            report.gauge(name("NumGroups" + entry.getKey()), entry.getValue());
-            all += entry.getValue();
+        for (String state : CLASSIC_STATES) {
+            report.gauge(name("NumGroups" + state), counts.getOrDefault(CLASSIC + state, 0));
         }
-        report.gauge(name("NumGroups"), all);
-        report.gauge(MetricName.attribute("kafka.server", "group-coordinator-metrics", "group-count", "protocol",
-                "classic"), all);
+        report.gauge(name("NumGroups"), counts.getOrDefault(CLASSIC, 0));
+        report.gauge(count("group-count", "protocol", CLASSIC), counts.getOrDefault(CLASSIC, 0));
+        for (ModernType type : MODERN_TYPES) {
+            report.gauge(count("group-count", "protocol", type.name), counts.getOrDefault(type.name, 0));
+            type.states.forEach(state -> report.gauge(count(type.name + "-group-count", "state", state),
+                    counts.getOrDefault(type.name + state, 0)));
+        }
         report.gauge(name("NumOffsets"), lags.offsets);
         lags.reportSums(report);
         ends.refresh();
+    }
+
+    private static MetricName count(String attribute, String tag, String value) {
+        return MetricName.attribute("kafka.server", "group-coordinator-metrics", attribute, tag, value);
     }
 
     private static MetricName name(String metric) {

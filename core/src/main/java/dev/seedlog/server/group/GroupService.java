@@ -8,10 +8,12 @@ import dev.seedlog.coordinator.CoordinatorLogSettings;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.GroupConfig;
 import dev.seedlog.group.GroupCoordinatorMetrics;
 import dev.seedlog.group.GroupEnv;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.TopicTracker;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.group.machine.GroupRecordCodec;
 import dev.seedlog.machine.EntrySizes;
@@ -19,6 +21,7 @@ import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Compression;
+import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.BrokerService;
 import dev.seedlog.server.service.BrokerShard;
@@ -41,18 +44,20 @@ public final class GroupService implements BrokerService {
     private final UserBudget budget;
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final GroupMetrics groupMetrics;
+    private final GroupEnv groupEnv;
 
     /** Creates the service without partitions. */
     public GroupService(BrokerShard shard) {
         ShardEnv env = shard.env();
         this.shard = shard;
         config = shard.node().config();
-        coordinatorMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime);
+        coordinatorMetrics = new GroupCoordinatorMetrics(env.clock()::nanoTime, GroupMetrics.modernTypes());
         // The partitions of the topic divide seedlog.group.state.max.bytes.
         budget = shard.stateBudget(TOPIC, "group-bytes", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES,
                 HeapShare.GROUPS);
         GroupConfig groupConfig = groupConfig(config);
-        GroupEnv groupEnv = new GroupEnv(env.random().fork("groups"), env.probes());
+        groupEnv = new GroupEnv(env.random().fork("groups"), env.probes(), new TopicTracker(shard.metadata().image()),
+                new DynamicGroupConfig(shard.metadata(), new EffectiveBrokerConfigs(shard.node())::of));
         coordinators = shard.startCoordinators(TOPIC, budget,
                 () -> new GroupMachine(groupConfig, groupEnv, coordinatorMetrics, new EntrySizes(budget)),
                 new GroupRecordCodec(), logSettings(config));
@@ -68,7 +73,7 @@ public final class GroupService implements BrokerService {
 
     @Override
     public void register(ApiTable apis) {
-        GroupApis.register(apis, shard, coordinators);
+        GroupApis.register(apis, shard, coordinators, groupEnv.settings());
     }
 
     @Override
@@ -86,6 +91,7 @@ public final class GroupService implements BrokerService {
 
     @Override
     public void onMetadata(MetadataDelta delta) {
+        groupEnv.topics().onMetadata(delta);
         coordinators.onMetadata(delta);
     }
 

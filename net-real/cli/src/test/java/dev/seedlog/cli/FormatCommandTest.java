@@ -105,7 +105,7 @@ class FormatCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--cluster-id|", "--cluster-id|a b", "--cluster-id|mine|--standalone",
-        "--cluster-id|mine|--release-version|2.8", "--cluster-id|mine|--feature|group.version=1",
+        "--cluster-id|mine|--release-version|2.8", "--cluster-id|mine|--feature|share.version=1",
         "--cluster-id|mine|--feature|eligible.leader.replicas.version"})
     void invalidUsageIsOneLine(String arguments) {
         String[] all = (arguments + "|--dir|" + folder.resolve("data")).split("\\|");

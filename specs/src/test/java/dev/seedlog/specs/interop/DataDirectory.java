@@ -23,7 +23,7 @@ import kafka.tools.StorageTool;
 public final class DataDirectory {
 
     /** The features with the levels that Seedlog supports. Without them, Kafka would finalize higher levels. */
-    public static final List<String> SUPPORTED_FEATURES = List.of("--feature", "group.version=0", "--feature",
+    public static final List<String> SUPPORTED_FEATURES = List.of("--feature",
             "share.version=0", "--feature", "streams.version=0");
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
 

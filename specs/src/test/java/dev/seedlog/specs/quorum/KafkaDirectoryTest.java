@@ -132,7 +132,7 @@ class KafkaDirectoryTest {
         startOnCopy(node);
         node.awaitExit().retire();
         assertEquals(2, node.exitStatus());
-        assertTrue(node.exitReason().matches(".*written by Apache Kafka.*group.version=1.*kafka-features.sh.*"),
+        assertTrue(node.exitReason().matches(".*written by Apache Kafka.*share.version=1.*kafka-features.sh.*"),
                 node.exitReason());
     }
 
@@ -142,7 +142,7 @@ class KafkaDirectoryTest {
             joined.node(1).format().start();
             formatter().setNodeId(2).setClusterId(joined.clusterId()).run();
             startOnCopy(joined.node(2));
-            assertEquals(0, joined.node(2).awaitServing().metadata().features().level("group.version"));
+            assertEquals(0, joined.node(2).awaitServing().metadata().features().level("share.version"));
         }
     }
 
@@ -151,14 +151,14 @@ class KafkaDirectoryTest {
         try (SimulatedCluster two = ClusterDriver.simulated(3).roles("controller", "broker").start()) {
             SimulatedNode broker = two.node(2).stop();
             broker.run((env, control) -> new ToolShard(() -> {
-                appendFeature(broker, env.disk(), "group.version");
+                appendFeature(broker, env.disk(), "share.version");
                 control.stopped();
             }));
             List<String> before = broker.disk().names(DATA, true);
 
             broker.start().awaitExit().retire();
 
-            assertTrue(broker.exitReason().contains("group.version=1"), broker.exitReason());
+            assertTrue(broker.exitReason().contains("share.version=1"), broker.exitReason());
             assertEquals(before, broker.disk().names(DATA, true));
         }
     }

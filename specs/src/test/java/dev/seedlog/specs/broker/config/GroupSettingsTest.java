@@ -11,6 +11,8 @@ import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
@@ -99,6 +101,36 @@ class GroupSettingsTest extends SingleNodeTest {
         return client.call(Api.METADATA, 12, MetadataRequest.builder().topics(List.of(
                 MetadataRequest.MetadataRequestTopic.builder().name(OFFSETS).build())).build(), MetadataResponse::read)
                 .topics().get(0);
+    }
+
+    private int joinConsumerGroup(String memberId) {
+        return client.call(Api.CONSUMER_GROUP_HEARTBEAT, 1, ConsumerGroupHeartbeatRequest.builder().groupId(GROUP)
+                .memberId(memberId).rebalanceTimeoutMs(10_000).subscribedTopicNames(List.of("t"))
+                .topicPartitions(List.of()).build(), ConsumerGroupHeartbeatResponse::read).errorCode();
+    }
+
+    @Test
+    void theConsumerProtocolCanBeSwitchedOff() {
+        restartWith("group.coordinator.rebalance.protocols", "classic");
+        awaitCoordinator();
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), joinConsumerGroup("a"));
+    }
+
+    @Test
+    void countsConsumerGroupsInEachState() {
+        String bean = "kafka.server:type=group-coordinator-metrics";
+        awaitCoordinator();
+        assertEquals(0, joinConsumerGroup("a"));
+        assertEquals(1, node.metrics().get(bean + ",protocol=consumer", "group-count"));
+        assertEquals(1, node.metrics().get(bean + ",state=Stable", "consumer-group-count"));
+        joinConsumerGroup("b");
+        assertEquals(1, node.metrics().get(bean + ",state=Assigning", "consumer-group-count"));
+        cluster.runFor(Duration.ofSeconds(1));
+        joinConsumerGroup("b");
+        assertEquals(1, node.metrics().get(bean + ",state=Reconciling", "consumer-group-count"));
+        assertEquals(2, node.metrics().get(bean, "consumer-group-rebalance-count"));
+        cluster.runFor(Duration.ofSeconds(46));
+        assertEquals(1, node.metrics().get(bean + ",state=Empty", "consumer-group-count"));
     }
 
     @Test

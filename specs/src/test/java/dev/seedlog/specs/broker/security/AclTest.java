@@ -16,6 +16,10 @@ import dev.seedlog.specs.broker.TransactionalId;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.ConsumerGroupDescribeRequest;
+import dev.seedlog.wire.message.ConsumerGroupDescribeResponse;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import dev.seedlog.wire.message.CreateAclsRequest;
 import dev.seedlog.wire.message.CreateAclsResponse;
 import dev.seedlog.wire.message.CreateTopicsRequest;
@@ -323,6 +327,42 @@ class AclTest extends SingleNodeTest {
         SyncGroupResponse response = alice.receive(Api.SYNC_GROUP, 3, SyncGroupResponse::read);
         assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(), response.errorCode());
         assertEquals(0, response.assignment().lengthBytes());
+    }
+
+    @Test
+    void aConsumerGroupShowsAndAssignsOnlyTopicsThatTheClientMayDescribe() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS",
+                "offsets.topic.num.partitions", "1");
+        WireClient admin = login("admin");
+        create(admin, "a");
+        create(admin, "secret");
+        allow(admin, "a", READ);
+        loadGroupCoordinator(admin);
+        WireClient alice = login("alice");
+        assertEquals(ErrorCode.GROUP_AUTHORIZATION_FAILED.code(),
+                subscribe(alice, "alice", List.of("a"), "").errorCode());
+        allow(admin, GROUP, "g", READ);
+        assertEquals(DENIED, subscribe(alice, "alice", List.of("a", "secret"), "").errorCode());
+        assertEquals(1, subscribe(alice, "alice", List.of(), ".*").assignment().topicPartitions().size());
+        assertEquals(0, describeErrorCode(alice));
+
+        cluster.runFor(Duration.ofSeconds(1));
+        assertEquals(0, subscribe(admin, "admin", List.of("secret"), "").errorCode());
+        assertEquals(DENIED, describeErrorCode(alice));
+    }
+
+    private static ConsumerGroupHeartbeatResponse subscribe(WireClient client, String memberId, List<String> topics,
+            String regex) {
+        return client.call(Api.CONSUMER_GROUP_HEARTBEAT, 1, ConsumerGroupHeartbeatRequest.builder().groupId("g")
+                .memberId(memberId).rebalanceTimeoutMs(10_000).subscribedTopicNames(topics).subscribedTopicRegex(regex)
+                .topicPartitions(List.of()).build(), ConsumerGroupHeartbeatResponse::read);
+    }
+
+    private static int describeErrorCode(WireClient client) {
+        return client.call(Api.CONSUMER_GROUP_DESCRIBE, 1,
+                ConsumerGroupDescribeRequest.builder().groupIds(List.of("g")).build(),
+                ConsumerGroupDescribeResponse::read)
+                .groups().get(0).errorCode();
     }
 
     private void loadGroupCoordinator(WireClient admin) {

@@ -1,4 +1,4 @@
-package dev.seedlog.group.classic;
+package dev.seedlog.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,19 +1,19 @@
-package dev.seedlog.group.classic;
+package dev.seedlog.group;
 
 /**
  * The reasons for a rebalance: the first ones as text, and the number of the others.
  *
  * @param count the number of all reasons
  */
-record RebalanceReasons(String first, int count) {
+public record RebalanceReasons(String first, int count) {
 
-    static final RebalanceReasons NONE = new RebalanceReasons("", 0);
+    public static final RebalanceReasons NONE = new RebalanceReasons("", 0);
 
     private static final int MAX_SHOWN = 3;
     /** A reason contains text of a client, and the group keeps it. */
     private static final int MAX_REASON_LENGTH = 512;
 
-    RebalanceReasons and(String reason) {
+    public RebalanceReasons and(String reason) {
         if (count >= MAX_SHOWN) {
             return new RebalanceReasons(first, count + 1);
         }

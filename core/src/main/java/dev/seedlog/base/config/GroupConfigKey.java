@@ -1,0 +1,25 @@
+package dev.seedlog.base.config;
+
+import dev.seedlog.base.config.ConfigDefinition;
+import dev.seedlog.base.config.ConfigKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A number that a group can set for itself.
+ *
+ * @param ofBroker the default
+ * @param min the broker's lower limit, if it has one
+ * @param max the broker's upper limit, if it has one
+ */
+public record GroupConfigKey(ConfigKey ofGroup, ConfigKey ofBroker, @Nullable ConfigKey min, @Nullable ConfigKey max) {
+
+    /** The keys for a name such as {@code consumer.x}, whose limits are {@code group.consumer.min.x} and {@code max.x}. */
+    public static GroupConfigKey of(String name) {
+        int dot = name.indexOf('.');
+        String type = "group." + name.substring(0, dot);
+        String rest = name.substring(dot + 1);
+        return new GroupConfigKey(ConfigDefinition.GROUP.key(name), ConfigDefinition.BROKER.key("group." + name),
+                ConfigDefinition.BROKER.find(type + ".min." + rest).orElse(null),
+                ConfigDefinition.BROKER.find(type + ".max." + rest.replaceFirst("^num\\.", "")).orElse(null));
+    }
+}

@@ -1,0 +1,189 @@
+package dev.seedlog.group.consumer;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.group.GroupContext;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.consumer.assignor.Assignor;
+import dev.seedlog.group.modern.Assignment;
+import dev.seedlog.group.modern.CurrentAssignment;
+import dev.seedlog.group.modern.GroupDraft;
+import dev.seedlog.group.modern.ModernMember;
+import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.wire.ErrorCode;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** One decision on a consumer group. It adds subscriptions and assignors to the steps that all modern groups share. */
+final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
+
+    private final GroupContext context;
+    private final ConsumerGroupConfig config;
+    private final ConsumerGroup group;
+
+    /** Begins a decision on a group that no other object refers to. */
+    ConsumerDraft(GroupContext context, ConsumerGroupConfig config, ConsumerGroup copy,
+            DecisionBuilder<GroupRecord> decision) {
+        super(context, copy, decision);
+        this.context = context;
+        this.config = config;
+        this.group = copy;
+    }
+
+    /**
+     * Begins a decision on a stored group.
+     *
+     * @throws RejectedException with GROUP_ID_NOT_FOUND if it does not exist or has another type
+     */
+    static ConsumerDraft of(GroupContext context, ConsumerGroupConfig config, String groupId,
+            DecisionBuilder<GroupRecord> decision) {
+        return new ConsumerDraft(context, config, new ConsumerGroup(ConsumerGroup.require(context.groups(), groupId)),
+                decision);
+    }
+
+    ConsumerGroup group() {
+        return group;
+    }
+
+    /**
+     * Finds the member that a join continues: a known one, or the successor of a static one. Null stands for a new one.
+     *
+     * @param isClassic whether the client uses the classic protocol, in which a static member replaces a live one
+     * @throws RejectedException if the group is full, or if another member holds the instance id
+     */
+    @Nullable ModernMember<Uuid, ConsumerMetadata> admit(String memberId, @Nullable String instanceId,
+            boolean isClassic) {
+        ModernMember<Uuid, ConsumerMetadata> known = group.member(memberId);
+        ModernMember<Uuid, ConsumerMetadata> holder = group.staticMember(instanceId);
+        if (holder != null && holder != known) {
+            boolean isReleased = holder.current().epoch() == CurrentAssignment.AWAY_EPOCH;
+            if (known != null || !isReleased && !isClassic && !holder.metadata().isClassic()) {
+                throw new RejectedException(ErrorCode.UNRELEASED_INSTANCE_ID, "Member " + memberId
+                        + " cannot join, because instance id " + instanceId + " belongs to member " + holder.id()
+                        + ".");
+            }
+            return replace(holder, memberId);
+        }
+        // group.consumer.max.size limits only new members.
+        if (known == null && group.size() >= config.maxSize()) {
+            throw new RejectedException(ErrorCode.GROUP_MAX_SIZE_REACHED,
+                    "The consumer group has reached its maximum capacity of " + config.maxSize() + " members.");
+        }
+        return known;
+    }
+
+    /** Sets the metadata of a member, which is null if it is new. A change of the assignor's input raises the epoch. */
+    ModernMember<Uuid, ConsumerMetadata> update(@Nullable ModernMember<Uuid, ConsumerMetadata> member, String memberId,
+            ConsumerMetadata sent) {
+        if (member != null && sent.equals(member.metadata())) {
+            return member;
+        }
+        ConsumerMetadata metadata = group.share(sent);
+        if (member == null) {
+            raiseEpoch("member " + memberId + " joined");
+            return put(ModernMember.of(memberId, metadata));
+        }
+        Assignor before = config.assignorOf(group);
+        ModernMember<Uuid, ConsumerMetadata> updated = put(member.withMetadata(metadata));
+        if (!metadata.subscription().equals(member.metadata().subscription())) {
+            raiseEpoch("member " + memberId + " changed its subscription");
+        } else if (config.assignorOf(group) != before) {
+            raiseEpoch("member " + memberId + " changed its assignor");
+        }
+        return updated;
+    }
+
+    /** Records the topics of a regular expression, unless they are known. */
+    void resolve(String regex, List<String> topics) {
+        if (topics.equals(group.subscriptions().resolved().get(regex))) {
+            return;
+        }
+        if (!topics.equals(group.subscriptions().matches(regex))) {
+            raiseEpoch("its pattern matches " + topics.size() + " topics");
+        }
+        group.resolve(regex, topics);
+        append(group.records().regex(regex, topics, decision().at().epochMillis()));
+    }
+
+    @Override
+    protected void metadataRemoved(ConsumerMetadata metadata) {
+        String regex = metadata.subscription().regex();
+        if (group.subscriptions().regexes().count(regex) == 0) {
+            group.setScan(regex, null);
+            if (group.subscriptions().resolved().containsKey(regex)) {
+                group.resolve(regex, null);
+                append(group.records().regex(regex, null, 0));
+            }
+        }
+    }
+
+    /** Computes a new target if the group has changed and its assignment interval is over. */
+    void refreshTarget() {
+        checkMetadata();
+        if (group.isTargetStale() && isTargetDue(config.assignmentIntervalMs(group.id()))) {
+            Assignor assignor = config.assignorOf(group);
+            setTarget(assignor.assign(GroupSpecs.of(group, context.env().topics())), assignor.name());
+        }
+    }
+
+    /**
+     * Moves a member one step towards its target. A stale target counts only for topics that the member still
+     * subscribes to (KAFKA-19431).
+     *
+     * @param hasNewSubscription whether this decision has changed the member's subscription
+     * @param claimed the partitions that the member says it owns; null if it does not say
+     */
+    ModernMember<Uuid, ConsumerMetadata> reconcile(String memberId, boolean hasNewSubscription, int requestEpoch,
+            @Nullable Assignment<Uuid> claimed) {
+        ModernMember<Uuid, ConsumerMetadata> member = requireNonNull(group.member(memberId));
+        if (!hasNewSubscription && member.current().isReconciledTo(group.targetEpoch().epoch())) {
+            return member;
+        }
+        Assignment<Uuid> target = !group.isTargetStale() ? member.target()
+                : member.target().filter((topicId, partition) -> isSubscribed(member, topicId));
+        return reconcile(member, target, requestEpoch, claimed);
+    }
+
+    private boolean isSubscribed(ModernMember<Uuid, ConsumerMetadata> member, Uuid topicId) {
+        TopicImage topic = context.env().topics().topics().topic(topicId);
+        return topic != null && group.subscriptions().includes(member.metadata().subscription(), topic.name());
+    }
+
+    @Override
+    public void finish() {
+        super.finish();
+        Downgrade.scheduleIfAllowed(context, config, group, decision());
+    }
+
+    @Override
+    protected Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<Uuid, ConsumerMetadata>> reopener() {
+        return reopener(context, config, group.id());
+    }
+
+    private static Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<Uuid, ConsumerMetadata>> reopener(
+            GroupContext context, ConsumerGroupConfig config, String groupId) {
+        return later -> context.groups().find(groupId) instanceof ConsumerGroup ? of(context, config, groupId, later)
+                : null;
+    }
+
+    @Override
+    protected long currentMetadataHash() {
+        return group.currentMetadataHash(context.env().topics());
+    }
+
+    @Override
+    protected int sessionTimeoutMs(ModernMember<Uuid, ConsumerMetadata> member) {
+        ConsumerMetadata.Classic classic = member.metadata().classic();
+        return classic != null ? classic.sessionTimeoutMs() : config.sessionTimeoutMs(group.id());
+    }
+
+    @Override
+    protected String nameOf(Uuid topicId) {
+        TopicImage topic = context.env().topics().topics().topic(topicId);
+        return topic == null ? topicId.toString() : topic.name();
+    }
+}

@@ -1,0 +1,185 @@
+package dev.seedlog.group.consumer;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.group.Group;
+import dev.seedlog.group.GroupStore;
+import dev.seedlog.group.Multiset;
+import dev.seedlog.group.TopicTracker;
+import dev.seedlog.group.classic.EmbeddedProtocol;
+import dev.seedlog.group.classic.Protocol;
+import dev.seedlog.group.modern.ModernGroup;
+import dev.seedlog.group.modern.ModernMember;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.wire.ErrorCode;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/** A group of the consumer protocol. It can have classic members too, during an upgrade or a downgrade. */
+final class ConsumerGroup extends ModernGroup<Uuid, ConsumerMetadata> {
+
+    static final String TYPE_NAME = "consumer";
+
+    private GroupSubscriptions subscriptions = GroupSubscriptions.NONE;
+    private Multiset<String> assignors = Multiset.empty();
+    private Multiset<String> classicProtocols = Multiset.empty();
+    private int classicMembers;
+
+    // The fields below are in no record.
+    private @Nullable TopicSummary summary;
+    private TreePMap<String, RegexScan> scans = TreePMap.empty();
+    private long scanBytes;
+
+    /**
+     * Facts about the subscribed topics, which hold while {@code topics} and the tracker's version stay the same.
+     *
+     * @param hash their {@link TopicTracker#hash}
+     */
+    private record TopicSummary(Multiset<String> topics, long version, long hash, long partitions) {
+    }
+
+    ConsumerGroup(String id) {
+        super(id);
+    }
+
+    /** An independent copy, in constant time. */
+    ConsumerGroup(ConsumerGroup other) {
+        super(other);
+        subscriptions = other.subscriptions;
+        assignors = other.assignors;
+        classicProtocols = other.classicProtocols;
+        classicMembers = other.classicMembers;
+        summary = other.summary;
+        scans = other.scans;
+        scanBytes = other.scanBytes;
+    }
+
+    /**
+     * The consumer group in a request.
+     *
+     * @throws RejectedException with GROUP_ID_NOT_FOUND if it does not exist or has another type
+     */
+    static ConsumerGroup require(GroupStore groups, String groupId) {
+        Group group = groups.find(groupId);
+        if (group instanceof ConsumerGroup consumers) {
+            return consumers;
+        }
+        throw new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND,
+                "Group " + groupId + (group == null ? " not found." : " is not a consumer group."));
+    }
+
+    @Override
+    public ConsumerRecords records() {
+        return new ConsumerRecords(this);
+    }
+
+    GroupSubscriptions subscriptions() {
+        return subscriptions;
+    }
+
+    /** The same metadata with the subscription object that other members already have. */
+    ConsumerMetadata share(ConsumerMetadata metadata) {
+        return metadata.with(subscriptions.shared(metadata.subscription()));
+    }
+
+    /** Sets the topics of a regular expression; null removes them. */
+    void resolve(String regex, @Nullable List<String> topics) {
+        subscriptions = subscriptions.resolve(regex, topics);
+    }
+
+    /** The running or last scan for a regular expression. */
+    @Nullable RegexScan scan(String regex) {
+        return scans.get(regex);
+    }
+
+    void setScan(String regex, @Nullable RegexScan scan) {
+        RegexScan before = scans.get(regex);
+        scanBytes += (scan == null ? 0 : scan.sizeBytes()) - (before == null ? 0 : before.sizeBytes());
+        scans = scan == null ? scans.minus(regex) : scans.plus(regex, scan);
+    }
+
+    /** The hash of the subscribed topics. It takes constant time unless they or any topics have changed. */
+    long currentMetadataHash(TopicTracker tracker) {
+        Multiset<String> topics = subscriptions.topics();
+        if (summary == null || summary.topics != topics || summary.version != tracker.version()) {
+            long partitions = 0;
+            for (String name : topics.values()) {
+                TopicImage topic = tracker.topics().topic(name);
+                partitions += topic == null ? 0 : topic.partitionCount();
+            }
+            summary = new TopicSummary(topics, tracker.version(), tracker.hash(topics.values()), partitions);
+        }
+        return summary.hash;
+    }
+
+    @Override
+    protected long expectedPartitions() {
+        return summary == null ? 0 : summary.partitions;
+    }
+
+    /** The number of members that prefer an assignor. */
+    int votesFor(String assignor) {
+        return assignors.count(assignor);
+    }
+
+    boolean hasOnlyClassicMembers() {
+        return !isEmpty() && classicMembers == size();
+    }
+
+    /** The first of some protocols that all classic members support. */
+    @Nullable String commonProtocol(List<Protocol> protocols) {
+        return protocols.stream().map(Protocol::name).filter(name -> classicProtocols.count(name) == classicMembers)
+                .findFirst().orElse(null);
+    }
+
+    @Override
+    protected void memberChanged(@Nullable ModernMember<Uuid, ConsumerMetadata> before,
+            @Nullable ModernMember<Uuid, ConsumerMetadata> after) {
+        if (before == null || after == null || before.metadata() != after.metadata()) {
+            // The addition comes first, so that an unchanged subscription keeps its entry.
+            count(after, 1);
+            count(before, -1);
+        }
+    }
+
+    private void count(@Nullable ModernMember<Uuid, ConsumerMetadata> member, int sign) {
+        if (member == null) {
+            return;
+        }
+        ConsumerMetadata metadata = member.metadata();
+        subscriptions = subscriptions.plus(metadata.subscription(), sign);
+        assignors = assignors.plus(metadata.assignor(), sign);
+        if (metadata.classic() != null) {
+            classicMembers += sign;
+            classicProtocols = classicProtocols.plusAll(Protocol.names(metadata.classic().protocols()), sign);
+        }
+    }
+
+    @Override
+    public String typeName() {
+        return TYPE_NAME;
+    }
+
+    @Override
+    public long sizeBytes() {
+        return super.sizeBytes() + subscriptions.sizeBytes() + scanBytes;
+    }
+
+    @Override
+    public String protocolType() {
+        return EmbeddedProtocol.TYPE;
+    }
+
+    @Override
+    public boolean hasKnownSubscriptions() {
+        return subscriptions.areAllResolved();
+    }
+
+    @Override
+    public Predicate<String> subscription() {
+        boolean isKnown = hasKnownSubscriptions();
+        return topic -> !isKnown || subscriptions.topics().count(topic) > 0;
+    }
+}

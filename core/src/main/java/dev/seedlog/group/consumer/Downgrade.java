@@ -1,0 +1,85 @@
+package dev.seedlog.group.consumer;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.LoggedEvent;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.group.GroupContext;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.classic.ClassicConversion;
+import dev.seedlog.group.modern.ModernMember;
+import dev.seedlog.machine.DecisionBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Converts a consumer group to a classic one when only classic members are left. The conversion is a decision of its
+ * own, so its failure cannot keep a dead member in the group. The group works meanwhile, and a later request tries again.
+ */
+final class Downgrade {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Downgrade.class);
+
+    /** The key of the timer for the conversion. */
+    private record DowngradeTimer(String groupId) implements Comparable<DowngradeTimer> {
+        @Override
+        public int compareTo(DowngradeTimer other) {
+            return groupId.compareTo(other.groupId);
+        }
+    }
+
+    private Downgrade() {
+    }
+
+    static void scheduleIfAllowed(GroupContext context, ConsumerGroupConfig config, ConsumerGroup group,
+            DecisionBuilder<GroupRecord> decision) {
+        if (isAllowed(context, config, group)) {
+            String groupId = group.id();
+            long nowNanos = decision.at().nowNanos();
+            decision.change(() -> context.timers().attempt(new DowngradeTimer(groupId), nowNanos, later -> {
+                if (context.groups().find(groupId) instanceof ConsumerGroup found
+                        && isAllowed(context, config, found)) {
+                    convert(context, ConsumerDraft.of(context, config, groupId, later));
+                }
+            }));
+        }
+    }
+
+    private static boolean isAllowed(GroupContext context, ConsumerGroupConfig config, ConsumerGroup group) {
+        return group.hasOnlyClassicMembers() && group.size() <= context.config().maxSize()
+                && config.migrationPolicy().allows(ConsumerGroupConfig.MigrationPolicy.DOWNGRADE);
+    }
+
+    /**
+     * The members keep their current partitions, not their targets, which others may still own. The generation is the
+     * highest of their epochs, so that members which are up to date can commit before they revoke.
+     */
+    private static void convert(GroupContext context, ConsumerDraft draft) {
+        ConsumerGroup group = draft.group();
+        DecisionBuilder<GroupRecord> decision = draft.decision();
+        List<ClassicConversion.Consumer> members = new ArrayList<>(group.size());
+        int generation = 0;
+        for (ModernMember<Uuid, ConsumerMetadata> member : group.members()) {
+            ConsumerMetadata metadata = member.metadata();
+            ConsumerMetadata.Classic classic = requireNonNull(metadata.classic());
+            members.add(new ClassicConversion.Consumer(member.id(), metadata.instanceId(), metadata.client(),
+                    metadata.rebalanceTimeoutMs(), classic.sessionTimeoutMs(), classic.protocols(),
+                    EmbeddedAssignments.write(member.current().assigned(), classic.protocols().get(0),
+                            context.env().topics().topics())));
+            generation = Math.max(generation, member.current().epoch());
+            draft.cancelTimers(member);
+        }
+        String protocol = requireNonNull(group.commonProtocol(members.get(0).protocols()));
+        group.tombstones().forEach(decision::append);
+        decision.requireOneBatch();
+        new ClassicConversion(context).start(group.id(),
+                new ClassicConversion.Generation(generation, protocol, members),
+                decision);
+        LoggedEvent event = new CoordinatorEvent.Converted(Subject.group(group.id()), "classic", group.size());
+        decision.change(() -> context.env().probes().report(LOG, event));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.seedlog.group.consumer;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.seedlog.group.Multiset;
+import dev.seedlog.machine.StateBudget;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * The subscriptions of all members of a group; immutable. Equal subscriptions share one object, so a member that joins
+ * with a known subscription changes one count.
+ *
+ * @param topics counts the distinct subscriptions and resolved expressions that have a topic
+ * @param regexes counts the distinct subscriptions that have a regular expression
+ * @param resolved the topics that each regular expression selects, sorted
+ * @param sizeBytes an estimate of the heap that all this takes
+ */
+record GroupSubscriptions(TreePMap<Subscription, Shared> distinct, Multiset<String> topics, Multiset<String> regexes,
+        TreePMap<String, List<String>> resolved, long sizeBytes) {
+
+    static final GroupSubscriptions NONE =
+            new GroupSubscriptions(TreePMap.empty(), Multiset.empty(), Multiset.empty(), TreePMap.empty(), 0);
+
+    private static final int ENTRY_BYTES = 64;
+
+    /** A subscription and the number of its members. */
+    record Shared(Subscription subscription, int members) {
+    }
+
+    /** The object that members with this subscription share. */
+    Subscription shared(Subscription subscription) {
+        Shared known = distinct.get(subscription);
+        return known == null ? subscription : known.subscription;
+    }
+
+    /** These subscriptions with one member more or fewer. */
+    GroupSubscriptions plus(Subscription subscription, int sign) {
+        Shared known = distinct.getOrDefault(subscription, new Shared(subscription, 0));
+        int members = known.members + sign;
+        TreePMap<Subscription, Shared> next = members == 0 ? distinct.minus(subscription)
+                : distinct.plus(known.subscription, new Shared(known.subscription, members));
+        if (members > 0 && known.members > 0) {
+            return new GroupSubscriptions(next, topics, regexes, resolved, sizeBytes);
+        }
+        return new GroupSubscriptions(next, topics.plusAll(subscription.topics(), sign),
+                regexes.plus(subscription.regex().isEmpty() ? null : subscription.regex(), sign), resolved,
+                sizeBytes + sign * sizeBytes(subscription.regex(), subscription.topics()));
+    }
+
+    /** These subscriptions with the topics of a regular expression; null removes them. */
+    GroupSubscriptions resolve(String regex, @Nullable List<String> matches) {
+        List<String> before = resolved.get(regex);
+        return new GroupSubscriptions(distinct,
+                topics.plusAll(requireNonNullElse(matches, List.of()), 1).plusAll(matches(regex), -1), regexes,
+                matches == null ? resolved.minus(regex) : resolved.plus(regex, matches),
+                sizeBytes + sizeBytes(regex, matches) - sizeBytes(regex, before));
+    }
+
+    /** The topics that a regular expression selects, sorted. An expression that is not resolved yet selects none. */
+    List<String> matches(String regex) {
+        return resolved.getOrDefault(regex, List.of());
+    }
+
+    boolean includes(Subscription subscription, String topic) {
+        return subscription.names(topic) || Collections.binarySearch(matches(subscription.regex()), topic) >= 0;
+    }
+
+    boolean areAllResolved() {
+        return resolved.keySet().containsAll(regexes.values());
+    }
+
+    private static long sizeBytes(String regex, @Nullable List<String> names) {
+        if (names == null) {
+            return 0;
+        }
+        long sum = 2 * ENTRY_BYTES + StateBudget.sizeBytes(regex);
+        for (String name : names) {
+            sum += ENTRY_BYTES + StateBudget.sizeBytes(name);
+        }
+        return sum;
+    }
+}

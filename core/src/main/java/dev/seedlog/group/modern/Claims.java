@@ -1,0 +1,36 @@
+package dev.seedlog.group.modern;
+
+import dev.seedlog.wire.IntList;
+import java.util.BitSet;
+
+/**
+ * Collects the partitions that a request claims for a member. Of those that the member does not own, only the first is
+ * kept, which is enough to fence it. So the result is small whatever the size of the request.
+ */
+public final class Claims<K extends Comparable<K>> {
+
+    private final Assignment<K> owned;
+    private final BitSet claimed = new BitSet();
+    private Assignment<K> foreign = Assignment.empty();
+
+    public Claims(CurrentAssignment<K> current) {
+        owned = current.owned();
+    }
+
+    public void add(K topic, IntList partitions) {
+        for (int i = 0; i < partitions.size(); i++) {
+            int index = owned.indexOf(topic, partitions.getInt(i));
+            if (index >= 0) {
+                claimed.set(index);
+            } else if (foreign.isEmpty()) {
+                foreign = Assignment.<K>builder(1).add(topic, partitions.getInt(i)).build();
+            }
+        }
+    }
+
+    public Assignment<K> build() {
+        Assignment.Builder<K> own = Assignment.builder(claimed.cardinality());
+        claimed.stream().forEach(index -> own.add(owned.topic(index), owned.partition(index)));
+        return own.build().plus(foreign);
+    }
+}

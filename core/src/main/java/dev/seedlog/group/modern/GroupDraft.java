@@ -1,0 +1,269 @@
+package dev.seedlog.group.modern;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.LoggedEvent;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.group.GroupContext;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.RebalanceReasons;
+import dev.seedlog.group.TopicTracker;
+import dev.seedlog.machine.DecisionBuilder;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One decision on a {@link ModernGroup}. Each step changes a copy of the group, and adds the records and timers for
+ * that change. Nothing takes effect before {@link #finish} and the append.
+ *
+ * <p>A large target needs several batches, and a failover can keep only the first. So a new group epoch is the first
+ * record, and the target's epoch follows the targets. The next coordinator then computes the target again.
+ */
+public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetadata> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupDraft.class);
+    private static final int MAX_SHOWN_PARTITIONS = 24;
+
+    private final GroupContext context;
+    private final ModernGroup<K, M> group;
+    private final DecisionBuilder<GroupRecord> decision;
+    private final List<GroupRecord> records = new ArrayList<>();
+    private boolean hasNewEpoch;
+
+    /** Begins a decision on a copy of a group. */
+    protected GroupDraft(GroupContext context, ModernGroup<K, M> copy, DecisionBuilder<GroupRecord> decision) {
+        this.context = context;
+        this.group = copy;
+        this.decision = decision;
+    }
+
+    /** Returns a function that begins a later decision on this group, or gives null if it no longer exists. */
+    protected abstract Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<K, M>> reopener();
+
+    /** The {@link TopicTracker#hash} of the topics that the group needs now. */
+    protected abstract long currentMetadataHash();
+
+    protected abstract int sessionTimeoutMs(ModernMember<K, M> member);
+
+    /** The name of a topic in an assignment, for people. */
+    protected abstract String nameOf(K topic);
+
+    /** A member with this metadata has left, or has replaced it. */
+    protected abstract void metadataRemoved(M metadata);
+
+    public DecisionBuilder<GroupRecord> decision() {
+        return decision;
+    }
+
+    protected void append(GroupRecord record) {
+        records.add(record);
+    }
+
+    /** Adds or changes a member, with a record for each part that differs. */
+    public ModernMember<K, M> put(ModernMember<K, M> member) {
+        ModernMember<K, M> before = group.member(member.id());
+        if (member == before) {
+            return member;
+        }
+        group.put(member);
+        if (before == null || !before.metadata().equals(member.metadata())) {
+            append(group.records().member(member.id(), member.metadata()));
+            if (before != null) {
+                metadataRemoved(before.metadata());
+            }
+        }
+        if (before == null ? !member.target().isEmpty() : !before.target().equals(member.target())) {
+            append(group.records().target(member.id(), member.target()));
+        }
+        if (!member.current().equals(before == null ? CurrentAssignment.<K>none() : before.current())) {
+            append(group.records().current(member.id(), member.current()));
+            report(member.id(), member.current());
+        }
+        return member;
+    }
+
+    /** Removes a member. Its partitions are released at once. */
+    public void remove(ModernMember<K, M> member, String reason) {
+        delete(member);
+        metadataRemoved(member.metadata());
+        raiseEpoch(reason);
+        if (group.isEmpty()) {
+            // The retention of the group's offsets starts now (KIP-211).
+            setTargetEpoch(group.targetEpoch().epoch(), "none");
+        }
+    }
+
+    /** Gives the place and the partitions of a static member to its next process (KIP-345). */
+    public ModernMember<K, M> replace(ModernMember<K, M> old, String memberId) {
+        delete(old);
+        return put(new ModernMember<>(memberId, old.metadata(), old.target(),
+                old.current().withEpochs(CurrentAssignment.JOIN_EPOCH, CurrentAssignment.JOIN_EPOCH)));
+    }
+
+    /** Keeps the partitions of a static member for its next process, until its session expires. */
+    public void suspend(ModernMember<K, M> member) {
+        CurrentAssignment<K> current = member.current();
+        put(member.withCurrent(new CurrentAssignment<>(CurrentAssignment.AWAY_EPOCH, current.previousEpoch(),
+                current.state(), current.assigned().atEpoch(0), Assignment.empty())));
+        cancelRebalanceTimeout(member);
+    }
+
+    private void delete(ModernMember<K, M> member) {
+        group.remove(member.id());
+        records.addAll(group.records().tombstones(member.id()));
+        cancelTimers(member);
+        report(member.id(), CurrentAssignment.<K>none().withEpochs(CurrentAssignment.LEAVE_EPOCH, 0));
+    }
+
+    /** Makes the target stale. A decision raises the epoch once, whatever the number of its reasons. */
+    public void raiseEpoch(String reason) {
+        group.setEpoch(hasNewEpoch ? group.epoch() : group.epoch() + 1, group.metadataHash());
+        group.setReasons(group.reasons().and(reason));
+        hasNewEpoch = true;
+    }
+
+    /** Raises the epoch if the group's topics have changed. */
+    public void checkMetadata() {
+        if (!hasNewEpoch && currentMetadataHash() != group.metadataHash()) {
+            raiseEpoch("its topics changed");
+        }
+    }
+
+    /** Whether the target is stale and may be computed now. A single member has no other joins to wait for. */
+    public boolean isTargetDue(int assignmentIntervalMs) {
+        return group.isTargetStale() && (group.size() == 1
+                || group.targetEpoch().isOlderThan(assignmentIntervalMs, decision.at().epochMillis()));
+    }
+
+    /** Sets the target for the group epoch. {@code targets} has one for each member, in their order. */
+    public void setTarget(List<Assignment<K>> targets, String assignor) {
+        Iterator<Assignment<K>> each = targets.iterator();
+        for (ModernMember<K, M> member : group.members()) {
+            Assignment<K> target = each.next();
+            if (!target.equals(member.target())) {
+                put(member.withTarget(target));
+            }
+        }
+        setTargetEpoch(group.epoch(), assignor);
+    }
+
+    private void setTargetEpoch(int epoch, String assignor) {
+        String reasons = group.reasons().count() == 0 ? "a change before the failover" : group.reasons().toString();
+        LoggedEvent event = new CoordinatorEvent.TargetAssigned(Subject.group(group.id()), group.epoch(), group.size(),
+                assignor, reasons);
+        decision.change(() -> context.env().probes().report(LOG, event));
+        group.setReasons(RebalanceReasons.NONE);
+        group.setTargetEpoch(new TargetEpoch(epoch, decision.at().epochMillis()));
+        append(group.records().targetEpoch(group.targetEpoch()));
+    }
+
+    /**
+     * Moves a member one step towards a target.
+     *
+     * @param requestEpoch the epoch that the member has until it gets the response
+     * @param claimed the partitions that the member says it owns; null if it does not say
+     */
+    public ModernMember<K, M> reconcile(ModernMember<K, M> member, Assignment<K> target, int requestEpoch,
+            @Nullable Assignment<K> claimed) {
+        CurrentAssignment<K> next = Reconciliation.next(member.current(), group.targetEpoch().epoch(), target, claimed,
+                (topic, partition) -> group.isUnreleased(member, topic, partition));
+        if (next.equals(member.current())) {
+            return member;
+        }
+        if (next.state() == MemberState.UNREVOKED) {
+            startRebalanceTimeout(member);
+        } else {
+            cancelRebalanceTimeout(member);
+        }
+        return put(member.withCurrent(next.withEpochs(next.epoch(), requestEpoch)));
+    }
+
+    private void report(String memberId, CurrentAssignment<K> current) {
+        LoggedEvent event = new CoordinatorEvent.MemberAssigned(Subject.group(group.id()), memberId, current.epoch(),
+                describe(current.assigned()), describe(current.revoking()));
+        decision.change(() -> context.env().probes().report(LOG, event));
+    }
+
+    private String describe(Assignment<K> partitions) {
+        StringJoiner text = new StringJoiner(" ");
+        for (int i = 0; i < Math.min(partitions.size(), MAX_SHOWN_PARTITIONS); i++) {
+            text.add(nameOf(partitions.topic(i)) + "-" + partitions.partition(i));
+        }
+        int more = partitions.size() - MAX_SHOWN_PARTITIONS;
+        return text + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    /** Starts the timers of all members. This is all that a new coordinator does, so it need not finish the draft. */
+    public void startTimers() {
+        for (ModernMember<K, M> member : group.members()) {
+            renewSession(member);
+            if (!member.current().revoking().isEmpty()) {
+                startRebalanceTimeout(member);
+            }
+        }
+    }
+
+    public void renewSession(ModernMember<K, M> member) {
+        start(timer(MemberTimer.Kind.SESSION, member), sessionTimeoutMs(member));
+    }
+
+    public void startRebalanceTimeout(ModernMember<K, M> member) {
+        start(timer(MemberTimer.Kind.REBALANCE, member), member.metadata().rebalanceTimeoutMs());
+    }
+
+    /** Whether the rebalance timeout was running before this decision. */
+    public boolean hasRebalanceTimeout(ModernMember<K, M> member) {
+        return context.timers().isRunning(timer(MemberTimer.Kind.REBALANCE, member));
+    }
+
+    public void cancelRebalanceTimeout(ModernMember<K, M> member) {
+        cancel(timer(MemberTimer.Kind.REBALANCE, member));
+    }
+
+    public void cancelTimers(ModernMember<K, M> member) {
+        cancel(timer(MemberTimer.Kind.SESSION, member));
+        cancelRebalanceTimeout(member);
+    }
+
+    private MemberTimer timer(MemberTimer.Kind kind, ModernMember<K, M> member) {
+        return new MemberTimer(kind, group.id(), member.id());
+    }
+
+    private void start(MemberTimer timer, int timeoutMs) {
+        long deadlineNanos = decision.at().nowNanos() + Nanos.ofMillis(Math.max(1, timeoutMs));
+        // The timer must not refer to this draft, which would keep its old copy of the group in the heap.
+        var reopener = reopener();
+        decision.change(() -> context.timers().start(timer, deadlineNanos,
+                expired -> expire(reopener.apply(expired), timer)));
+    }
+
+    private static <K extends Comparable<K>, M extends MemberMetadata> void expire(@Nullable GroupDraft<K, M> draft,
+            MemberTimer timer) {
+        ModernMember<K, M> member = draft == null ? null : draft.group.member(timer.memberId());
+        if (draft != null && member != null) {
+            draft.remove(member, timer.reason());
+            draft.finish();
+        }
+    }
+
+    private void cancel(MemberTimer timer) {
+        decision.change(() -> context.timers().cancel(timer));
+    }
+
+    /** Adds the records and the changed group to the decision. */
+    public void finish() {
+        if (hasNewEpoch) {
+            group.setEpoch(group.epoch(), currentMetadataHash());
+            decision.append(group.records().epoch());
+            decision.change(() -> context.metrics().epochRaised(group.typeName()));
+        }
+        records.forEach(decision::append);
+        context.groups().putWithRecords(group, decision);
+    }
+}

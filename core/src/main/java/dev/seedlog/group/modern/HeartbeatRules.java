@@ -1,0 +1,45 @@
+package dev.seedlog.group.modern;
+
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/** The checks that the heartbeats of all modern groups share. Each throws a {@link RejectedException}. */
+public final class HeartbeatRules {
+
+    private HeartbeatRules() {
+    }
+
+    /** Rejects blank ids with INVALID_REQUEST. Null stands for an id that the request may lack. */
+    public static void requireIds(String groupId, @Nullable String memberId, @Nullable String instanceId,
+            @Nullable String rackId) {
+        require(memberId == null || !memberId.isBlank(), "MemberId can't be empty.");
+        require(!groupId.isBlank(), "GroupId can't be empty.");
+        require(instanceId == null || !instanceId.isBlank(), "InstanceId can't be empty.");
+        require(rackId == null || !rackId.isBlank(), "RackId can't be empty.");
+    }
+
+    /** Rejects an epoch without a meaning, or without the fields that it needs, with INVALID_REQUEST. */
+    public static void requireEpoch(int epoch, @Nullable String instanceId, int rebalanceTimeoutMs) {
+        require(epoch != CurrentAssignment.JOIN_EPOCH || rebalanceTimeoutMs != -1,
+                "RebalanceTimeoutMs must be provided in first request.");
+        require(epoch != CurrentAssignment.AWAY_EPOCH || instanceId != null, "InstanceId can't be null.");
+        require(epoch >= CurrentAssignment.AWAY_EPOCH, "MemberEpoch is invalid.");
+    }
+
+    /** Rejects a request with INVALID_REQUEST unless a condition holds. */
+    public static void require(boolean isValid, String message) {
+        if (!isValid) {
+            throw new RejectedException(ErrorCode.INVALID_REQUEST, message);
+        }
+    }
+
+    /** Rejects an epoch that the member {@linkplain CurrentAssignment#acceptsHeartbeat cannot have}. */
+    public static <K extends Comparable<K>> void requireUnfenced(CurrentAssignment<K> current, int requestEpoch,
+            @Nullable Assignment<K> claimed) {
+        if (!current.acceptsHeartbeat(requestEpoch, claimed)) {
+            throw new RejectedException(ErrorCode.FENCED_MEMBER_EPOCH, "The member sent epoch " + requestEpoch
+                    + ", but its epoch is " + current.epoch() + ". It must abandon all its partitions and rejoin.");
+        }
+    }
+}

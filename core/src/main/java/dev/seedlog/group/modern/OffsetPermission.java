@@ -1,0 +1,72 @@
+package dev.seedlog.group.modern;
+
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.OffsetCommitRequest;
+import dev.seedlog.wire.message.OffsetFetchRequest;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the member and its epoch in the requests for the offsets of a {@link ModernGroup}. */
+public final class OffsetPermission {
+
+    private static final short FIRST_VERSION_WITH_MEMBER_EPOCH = 9;
+
+    private OffsetPermission() {
+    }
+
+    /**
+     * Allows a commit of a member, and of any client while the group is empty.
+     *
+     * @param keyOf returns the key of a topic in assignments, or null
+     */
+    public static <K extends Comparable<K>> void requireCommit(ModernGroup<K, ?> group, OffsetCommitRequest request,
+            short version, Function<OffsetCommitRequest.OffsetCommitRequestTopic, @Nullable K> keyOf) {
+        if (request.generationIdOrMemberEpoch() < 0 && group.isEmpty()) {
+            return;
+        }
+        ModernMember<K, ?> member = group.requireMember(request.memberId(), null);
+        if (version < FIRST_VERSION_WITH_MEMBER_EPOCH && !member.metadata().isClassic()) {
+            throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION, null);
+        }
+        requireEpoch(member, request, keyOf, staleError(member));
+    }
+
+    /** Like {@link #requireCommit}, for a transaction. Producers know only ILLEGAL_GENERATION, and may name no member. */
+    public static <K extends Comparable<K>> void requireTransactionalCommit(ModernGroup<K, ?> group,
+            OffsetCommitRequest request, Function<OffsetCommitRequest.OffsetCommitRequestTopic, @Nullable K> keyOf) {
+        boolean isAnonymous = request.generationIdOrMemberEpoch() < 0
+                && (group.isEmpty() || request.memberId().isEmpty() && request.groupInstanceId() == null);
+        if (!isAnonymous) {
+            requireEpoch(group.requireMember(request.memberId(), null), request, keyOf, ErrorCode.ILLEGAL_GENERATION);
+        }
+    }
+
+    /** Allows an OffsetFetch that names no member, or a member with its current epoch. */
+    public static void requireFetch(ModernGroup<?, ?> group, OffsetFetchRequest.OffsetFetchRequestGroup request) {
+        if (request.memberEpoch() < 0 && (request.memberId() == null || request.memberId().isEmpty())) {
+            return;
+        }
+        ModernMember<?, ?> member = group.requireMember(request.memberId(), null);
+        if (request.memberEpoch() != member.current().epoch()) {
+            throw new RejectedException(staleError(member), null);
+        }
+    }
+
+    private static <K extends Comparable<K>> void requireEpoch(ModernMember<K, ?> member, OffsetCommitRequest request,
+            Function<OffsetCommitRequest.OffsetCommitRequestTopic, @Nullable K> keyOf, ErrorCode error) {
+        for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
+            K key = keyOf.apply(topic);
+            for (OffsetCommitRequest.OffsetCommitRequestPartition partition : topic.partitions()) {
+                if (!member.current().acceptsCommit(request.generationIdOrMemberEpoch(), key,
+                        partition.partitionIndex())) {
+                    throw new RejectedException(error, null);
+                }
+            }
+        }
+    }
+
+    private static ErrorCode staleError(ModernMember<?, ?> member) {
+        return member.metadata().isClassic() ? ErrorCode.ILLEGAL_GENERATION : ErrorCode.STALE_MEMBER_EPOCH;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.seedlog.server.group;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.seedlog.group.consumer.ConsumerGroups;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.server.pipeline.AccessFilter;
+import dev.seedlog.server.security.ClientAccess;
+import dev.seedlog.server.service.Checks;
+import dev.seedlog.server.service.ResponseFilter;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ConsumerGroupDescribeRequest;
+import dev.seedlog.wire.message.ConsumerGroupDescribeResponse;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The checks of the topics in the requests and responses of consumer groups. */
+final class ConsumerGroupFilters {
+
+    /** DESCRIBE on each topic that a heartbeat names. The coordinator checks those that a pattern selects. */
+    static final AccessFilter<ConsumerGroupHeartbeatRequest> HEARTBEAT = (context, request, access, next, failure) -> {
+        List<String> topics = requireNonNullElse(request.subscribedTopicNames(), List.of());
+        // The coordinator rejects a longer list, so its checks would be wasted.
+        if (topics.size() > ConsumerGroups.MAX_SUBSCRIBED_TOPICS
+                || topics.stream().allMatch(topic -> access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic))) {
+            next.handle(context, request);
+        } else {
+            context.respond(ConsumerGroupHeartbeatResponse.ofError(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+        }
+    };
+
+    /** DESCRIBE on each assigned topic of a group, and the authorized operations on the group. */
+    static final ResponseFilter<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> DESCRIBE =
+            (access, response) -> response.toBuilder()
+                    .groups(response.groups().stream().map(group -> visible(access, group)).toList()).build();
+
+    private ConsumerGroupFilters() {
+    }
+
+    private static ConsumerGroupDescribeResponse.DescribedGroup visible(ClientAccess access,
+            ConsumerGroupDescribeResponse.DescribedGroup group) {
+        boolean isAllowed = group.members().stream()
+                .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
+                .flatMap(assignment -> assignment.topicPartitions().stream())
+                .map(ConsumerGroupDescribeResponse.TopicPartitions::topicName).distinct()
+                .allMatch(topic -> access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+        if (!isAllowed) {
+            return ConsumerGroupHandlers.notDescribed(group.groupId(),
+                    new Rejection(ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                            "The group has described topic(s) that the client is not authorized to describe."));
+        }
+        return group.toBuilder().authorizedOperations(
+                Checks.operations(access, group.authorizedOperations(), ResourceType.GROUP, group.groupId())).build();
+    }
+}

@@ -1,0 +1,169 @@
+package dev.seedlog.group;
+
+import static dev.seedlog.group.ModernConsumer.INTERVAL_MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.machine.Recorder;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.JoinGroupResponse;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A group converts between the classic and the consumer protocol, with live members and without. */
+class ConversionTest {
+
+    private final GroupStory story = new GroupStory();
+    private final ClassicConsumer old = new ClassicConsumer(story, "old");
+    private final ModernConsumer modern = new ModernConsumer(story, "modern");
+
+    @BeforeEach
+    void createTopic() {
+        story.metadata.topic("orders", 2);
+    }
+
+    private void startClassicGroup(BufferSlice userData) {
+        Recorder<JoinGroupResponse> joined = old.join();
+        story.pass(2 * GroupStory.DELAY_MS);
+        old.participant.hears(joined);
+        old.assignToItself(userData, 0, 1);
+    }
+
+    private void startMixedGroup() {
+        startClassicGroup(null);
+        modern.heartbeat();
+        old.rejoin().revoke().rejoin();
+        assertEquals("orders-1", modern.heartbeat().assigned());
+    }
+
+    private void assertType(String type) {
+        assertEquals(List.of(GroupStory.GROUP), story.list(List.of(), List.of(type)));
+    }
+
+    @Test
+    void aClassicMemberHandsOverAPartitionAfterTheUpgrade() {
+        startClassicGroup(null);
+        assertEquals("", modern.heartbeat().assigned());
+        assertType("consumer");
+        story.failOver();
+
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
+        assertEquals(List.of(0), old.rejoin().assigned());
+        assertEquals("", modern.heartbeat().assigned());
+        old.revoke().rejoin();
+        assertEquals("orders-1", modern.heartbeat().assigned());
+        assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+        assertEquals("Stable", story.consumerGroup().groupState());
+    }
+
+    @Test
+    void anUpgradeInARebalanceRespectsThePartitionsThatMembersStillOwn() {
+        startClassicGroup(null);
+        old.participant.hears(old.join());
+        // This join interrupts the generation, so the classic group forgets its assignment.
+        Recorder<JoinGroupResponse> waiting = new ClassicConsumer(story, "late").join();
+
+        assertEquals("", modern.heartbeat().assigned());
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, Participant.rejectionOf(waiting));
+        assertEquals(2, story.consumerGroup().members().size());
+    }
+
+    @Test
+    void aClassicMemberThatDoesNotJoinAgainIsRemoved() {
+        startClassicGroup(null);
+        modern.heartbeat();
+        for (int waitedMs = 0; waitedMs < GroupStory.REBALANCE_MS; waitedMs += 5_000) {
+            assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
+            story.pass(5_000);
+            modern.heartbeat();
+        }
+        assertEquals("orders-0 orders-1", modern.assigned());
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, old.participant.heartbeat());
+    }
+
+    @Test
+    void theGroupIsDowngradedAndRebalancedWhenTheLastModernMemberLeavesAlsoAcrossAFailover() {
+        startMixedGroup();
+        modern.leave(-1);
+        story.pass(1);
+        assertType("classic");
+        assertEquals("PreparingRebalance", story.state());
+
+        story.failOver();
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
+        old.participant.hears(old.join());
+        assertTrue(old.participant.leads());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.epoch(2).tryHeartbeat());
+    }
+
+    @Test
+    void aClassicProcessWithOtherTopicsReplacesTheLastModernMemberAndCausesARebalance() {
+        modern.instance("host").heartbeat();
+        old.participant.instance("host");
+        old.participant.hears(old.subscribe("other").join());
+        story.pass(1);
+        assertType("classic");
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat(), "KAFKA-19546");
+    }
+
+    @Test
+    void thePolicyCanForbidEitherDirection() {
+        story.metadata.set("group.consumer.migration.policy", "downgrade");
+        story.failOver();
+        startClassicGroup(null);
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
+        assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+
+        story.metadata.set("group.consumer.migration.policy", "upgrade");
+        story.failOver();
+        modern.heartbeat().leave(-1);
+        story.pass(INTERVAL_MS);
+        assertType("consumer");
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
+        assertEquals(List.of(0, 1), old.rejoin().assigned());
+
+        story.metadata.set("group.consumer.migration.policy", "disabled");
+        story.failOver();
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, Participant.rejectionOf(old.participant.join()));
+    }
+
+    @Test
+    void anAssignorWithDataOfItsOwnPreventsTheUpgrade() {
+        startClassicGroup(GroupStory.bytes("mine"));
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
+        assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+    }
+
+    @Test
+    void otherProtocolsDoNotMixWithConsumerGroups() {
+        Participant worker = story.participant("worker").protocolType("connect");
+        worker.joinWithId();
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
+        worker.leave();
+        story.pass(2 * GroupStory.DELAY_MS);
+
+        modern.heartbeat();
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, Participant.rejectionOf(worker.memberId("").join()));
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
+                Participant.rejectionOf(story.participant("x").knowsOnly("range", GroupStory.bytes("?")).join()));
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND.code(),
+                story.describing(GroupStory.GROUP, true).response().errorCode());
+    }
+
+    @Test
+    void anEmptyGroupChangesItsTypeAndKeepsItsOffsets() {
+        modern.commit(0, -1);
+        assertType("classic");
+        modern.heartbeat().leave(-1);
+        story.failOver();
+        assertType("consumer");
+
+        old.join();
+        assertEquals("PreparingRebalance", story.state());
+        story.failOver();
+        assertType("classic");
+        assertEquals(42, story.committed("orders"));
+    }
+}

@@ -1,0 +1,100 @@
+package dev.seedlog.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.metadata.AccessControlEntryRecord;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Members of a consumer group subscribe by a regular expression. */
+class RegexSubscriptionTest {
+
+    private final GroupStory story = new GroupStory();
+    private final ModernConsumer a = new ModernConsumer(story, "a").pattern("log-.*");
+
+    @BeforeEach
+    void createTopics() {
+        story.metadata.topic("log-a", 1);
+        story.metadata.topic("orders", 1);
+    }
+
+    @Test
+    void aPatternSelectsPresentAndLaterTopics() {
+        assertEquals("log-a-0", a.heartbeat().assigned());
+        story.metadata.topic("log-b", 1);
+        assertEquals("log-a-0 log-b-0", a.heartbeat().assigned());
+
+        story.failOver();
+        assertEquals(3, a.heartbeat().epoch());
+    }
+
+    @Test
+    void aPatternSelectsOnlyTopicsThatItsSubscriberMayDescribe() {
+        story.metadata.set("group.consumer.regex.refresh.interval.ms", 20_000);
+        story.metadata.topic("log-secret", 1);
+        assertEquals("log-a-0", a.mayDescribe(topic -> !topic.contains("secret")).heartbeat().assigned());
+
+        a.mayDescribe(topic -> true);
+        story.pass(19_000);
+        assertEquals("log-a-0", a.heartbeat().assigned());
+        story.pass(1_000);
+        assertEquals("log-a-0 log-secret-0", a.heartbeat().assigned());
+    }
+
+    @Test
+    void aChangedAclTakesEffectBeforeTheRefreshInterval() {
+        a.heartbeat().mayDescribe(topic -> false);
+        story.metadata.apply(List.of(AccessControlEntryRecord.builder().id(new Uuid(1, 1)).resourceType((byte) 2)
+                .resourceName("log-a").patternType((byte) 3).principal("User:a").host("*").operation((byte) 8)
+                .permissionType((byte) 2).build()));
+        story.pass(10_000);
+        assertEquals("", a.heartbeat().assigned());
+    }
+
+    @Test
+    void aDroppedPatternRaisesTheEpochAndFreesItsState() {
+        ModernConsumer b = new ModernConsumer(story, "b").subscribe("orders", "log-a");
+        ModernConsumer.stabilize(story, a, b);
+        assertEquals("log-a-0", a.assigned());
+
+        a.pattern("");
+        ModernConsumer.stabilize(story, a, b);
+        assertEquals("log-a-0 orders-0", b.assigned(), "KAFKA-19891");
+        a.leave(-1);
+        b.leave(-1);
+        long emptyBytes = story.sizeBytes();
+        story.failOver();
+        assertEquals(emptyBytes, story.sizeBytes());
+    }
+
+    @Test
+    void manyTopicsAreMatchedInLaterTurns() {
+        a.heartbeat();
+        for (int i = 0; i < 10_000; i++) {
+            story.metadata.topic("other-" + i, 1);
+        }
+        story.metadata.topic("log-z", 1);
+        List<String> checked = new ArrayList<>();
+        assertEquals("log-a-0", a.mayDescribe(checked::add).heartbeat().assigned());
+        story.pass(1);
+        assertEquals("log-a-0 log-z-0", a.heartbeat().assigned());
+
+        checked.clear();
+        story.metadata.topic("log-new", 1);
+        assertEquals(3, a.heartbeat().owned().size());
+        assertEquals(List.of("log-new"), checked);
+    }
+
+    @Test
+    void invalidAndExplosivePatternsAreRejected() {
+        a.heartbeat();
+        for (String regex : List.of("[", "(?=log)", "((a{1000}){1000}){1000}")) {
+            assertEquals(ErrorCode.INVALID_REGULAR_EXPRESSION, a.pattern(regex).tryHeartbeat(), regex);
+        }
+        assertEquals(2, a.pattern("log-.*").heartbeat().epoch());
+    }
+}
