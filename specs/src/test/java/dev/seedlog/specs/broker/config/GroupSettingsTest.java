@@ -121,16 +121,16 @@ class GroupSettingsTest extends SingleNodeTest {
         String bean = "kafka.server:type=group-coordinator-metrics";
         awaitCoordinator();
         assertEquals(0, joinConsumerGroup("a"));
-        assertEquals(1, node.metrics().get(bean + ",protocol=consumer", "group-count"));
-        assertEquals(1, node.metrics().get(bean + ",state=Stable", "consumer-group-count"));
+        assertEquals(1, node.metrics().get(bean + ",protocol=consumer.group-count"));
+        assertEquals(1, node.metrics().get(bean + ",state=Stable.consumer-group-count"));
         joinConsumerGroup("b");
-        assertEquals(1, node.metrics().get(bean + ",state=Assigning", "consumer-group-count"));
+        assertEquals(1, node.metrics().get(bean + ",state=Assigning.consumer-group-count"));
         cluster.runFor(Duration.ofSeconds(1));
         joinConsumerGroup("b");
-        assertEquals(1, node.metrics().get(bean + ",state=Reconciling", "consumer-group-count"));
-        assertEquals(2, node.metrics().get(bean, "consumer-group-rebalance-count"));
+        assertEquals(1, node.metrics().get(bean + ",state=Reconciling.consumer-group-count"));
+        assertEquals(2, node.metrics().get(bean + ".consumer-group-rebalance-count"));
         cluster.runFor(Duration.ofSeconds(46));
-        assertEquals(1, node.metrics().get(bean + ",state=Empty", "consumer-group-count"));
+        assertEquals(1, node.metrics().get(bean + ",state=Empty.consumer-group-count"));
     }
 
     @Test
