@@ -53,7 +53,7 @@ public final class UpdateFeaturesHandler {
     private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
     /** The features of Apache Kafka's releases that may be missing here. */
     private static final List<String> OPTIONAL = List.of(SupportedFeatures.KRAFT,
-            SupportedFeatures.SHARE, SupportedFeatures.STREAMS);
+            SupportedFeatures.SHARE);
 
     /** The allowed kinds of change, with their numbers in the request. */
     private enum Kind {

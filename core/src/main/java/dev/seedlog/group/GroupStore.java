@@ -32,13 +32,13 @@ public final class GroupStore {
     /**
      * The group that a request of one type names.
      *
-     * @throws RejectedException with GROUP_ID_NOT_FOUND if it has another type
+     * @throws RejectedException with GROUP_ID_NOT_FOUND if it does not exist or has another type
      */
-    public <G extends Group> @Nullable G find(String groupId, Class<G> type) {
+    public <G extends Group> G require(String groupId, Class<G> type, String typeName) {
         Group group = byId.get(groupId);
-        if (group != null && !type.isInstance(group)) {
+        if (!type.isInstance(group)) {
             throw new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND,
-                    "Group " + groupId + " is a " + group.typeName() + " group.");
+                    "Group " + groupId + (group == null ? " not found." : " is not a " + typeName + " group."));
         }
         return type.cast(group);
     }

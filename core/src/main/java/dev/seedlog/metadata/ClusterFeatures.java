@@ -32,6 +32,9 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
         if (version.hasConsumerGroupsByDefault()) {
             levels = levels.plus(SupportedFeatures.GROUP, (short) 1);
         }
+        if (version.hasStreamsGroupsByDefault()) {
+            levels = levels.plus(SupportedFeatures.STREAMS, (short) 1);
+        }
         if (version.hasSecondTransactionProtocolByDefault()) {
             levels = levels.plus(SupportedFeatures.TRANSACTION, (short) 2);
         }

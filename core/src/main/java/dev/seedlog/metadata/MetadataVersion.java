@@ -153,6 +153,11 @@ public enum MetadataVersion {
         return isAtLeast(V4_0_IV1);
     }
 
+    /** Whether a new cluster has streams groups (KIP-1071). */
+    public boolean hasStreamsGroupsByDefault() {
+        return isAtLeast(V4_2_IV1);
+    }
+
     /** Whether a new cluster has the consumer group protocol (KIP-848). */
     public boolean hasConsumerGroupsByDefault() {
         return isAtLeast(V4_0_IV0);

@@ -27,6 +27,7 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
             .with(MetadataVersion.FEATURE, MetadataVersion.LOWEST.level(), MetadataVersion.LATEST.level())
             .with(KRAFT, 0, 1)
             .with(GROUP, 0, 1)
+            .with(STREAMS, 0, 1)
             .with(TRANSACTION, 0, 2)
             .with(ELIGIBLE_LEADER_REPLICAS, 0, 1);
 

@@ -51,6 +51,7 @@ final class ShardServing {
     private final ApiTable localApis = new ApiTable();
     private final ApiTable forClients = new ApiTable();
     private @Nullable ConnectionManager clients;
+    private @Nullable ShardRequests requests;
     private @Nullable ShardWork work;
 
     /** Creates the services that every shard has. */
@@ -58,7 +59,8 @@ final class ShardServing {
             ShardMailbox mailbox) {
         shard = new ServiceHost(env, config, data, metadata, mailbox);
         logins = data.logins().listeners();
-        GroupService groups = new GroupService(shard);
+        GroupService groups = new GroupService(shard,
+                (context, api, request, then) -> requireNonNull(requests).askFirstShard(context, api, request, then));
         add(new PartitionService(shard));
         add(groups);
         add(new TransactionService(shard, groups.coordinators(), data.controller()::allocateProducerIds));
@@ -101,7 +103,7 @@ final class ShardServing {
         MetadataView metadata = shard.metadata();
         ApiTable routed = new ApiTable();
         RequestPipeline pipeline = new RequestPipeline(forClients, shard.failures());
-        ShardRequests requests = new ShardRequests(shard.mailbox(), new RequestPipeline(routed, shard.failures()),
+        requests = new ShardRequests(shard.mailbox(), new RequestPipeline(routed, shard.failures()),
                 env.clock(), shard.memory());
         RequestOwnership ownership =
                 new RequestOwnership(shard.owners(), new PartitionOwnership(shard.owners(), metadata), metadata);

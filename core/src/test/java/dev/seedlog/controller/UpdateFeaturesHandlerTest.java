@@ -59,7 +59,7 @@ class UpdateFeaturesHandlerTest {
         int latest = MetadataVersion.LATEST.level();
         set(update(MetadataVersion.FEATURE, latest, UPGRADE), update(SupportedFeatures.KRAFT, 1, UPGRADE),
                 update(ELR, 1, UPGRADE),
-                update(SupportedFeatures.SHARE, 1, UPGRADE), update(SupportedFeatures.STREAMS, 1, UPGRADE));
+                update(SupportedFeatures.SHARE, 1, UPGRADE));
         assertEquals(List.of(latest, 1, 0), List.of(level(MetadataVersion.FEATURE), level(ELR),
                 level(SupportedFeatures.SHARE)));
         rejected(update(SupportedFeatures.SHARE, 1, UPGRADE));

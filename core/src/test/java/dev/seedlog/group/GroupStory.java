@@ -11,6 +11,7 @@ import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.consumer.ConsumerGroups;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.group.machine.GroupRecordCodec;
+import dev.seedlog.group.streams.StreamsGroups;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.FakeClock;
@@ -36,6 +37,7 @@ import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.OffsetFetchResponse;
+import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import dev.seedlog.wire.metadata.TopicRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -63,7 +65,8 @@ final class GroupStory {
     final TestMetadata metadata = new TestMetadata();
     private final TimerQueue timers = new TimerQueue(clock);
     private final SeededRandom random = new SeededRandom(7);
-    final GroupCoordinatorMetrics metrics = new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer"));
+    final GroupCoordinatorMetrics metrics =
+            new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer", "streams"));
     private GroupConfig config;
     private GroupMachine machine;
     private MachineHost<GroupRecord> host;
@@ -181,6 +184,12 @@ final class GroupStory {
 
     ConsumerGroupDescribeResponse.DescribedGroup consumerGroup() {
         var reply = submit(groups -> groups.of(ConsumerGroups.class).describe(GROUP));
+        settle();
+        return reply.response();
+    }
+
+    StreamsGroupDescribeResponse.DescribedGroup streamsGroup() {
+        var reply = submit(groups -> groups.of(StreamsGroups.class).describe(GROUP));
         settle();
         return reply.response();
     }

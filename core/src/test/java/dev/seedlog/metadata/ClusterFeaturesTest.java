@@ -15,7 +15,9 @@ class ClusterFeaturesTest {
     @Test
     void aNewClusterHasTheFeaturesOfItsRelease() {
         assertEquals(MetadataVersion.LATEST, ClusterFeatures.LATEST.version());
-        assertEquals(Map.of(ELR, (short) 1, "group.version", (short) 1, "transaction.version", (short) 2),
+        assertEquals(
+                Map.of(ELR, (short) 1, "streams.version", (short) 1, "group.version", (short) 1, "transaction.version",
+                        (short) 2),
                 ClusterFeatures.LATEST.levels());
     }
 
@@ -38,7 +40,8 @@ class ClusterFeaturesTest {
 
     @Test
     void aLevelOfZeroDisablesAFeature() {
-        List<String> settings = List.of(ELR + "=0", "transaction.version=0", "group.version=0", "share.version=0");
+        List<String> settings =
+                List.of(ELR + "=0", "transaction.version=0", "group.version=0", "streams.version=0", "share.version=0");
 
         assertTrue(ClusterFeatures.of(null, settings, false).levels().isEmpty());
     }

@@ -23,7 +23,7 @@ final class CommitPermission {
 
     void require(OffsetCommitRequest request, short version, DecisionBuilder<GroupRecord> decision) {
         int generation = request.generationIdOrMemberEpoch();
-        ClassicGroup group = groups.find(request.groupId(), ClassicGroup.class);
+        ClassicGroup group = (ClassicGroup) groups.find(request.groupId());
         if (group == null) {
             if (generation > NO_GENERATION) {
                 // The group does not have this generation, so the member has to join again.
@@ -57,7 +57,7 @@ final class CommitPermission {
      */
     void requireInTransaction(OffsetCommitRequest request) {
         int generation = request.generationIdOrMemberEpoch();
-        ClassicGroup group = groups.find(request.groupId(), ClassicGroup.class);
+        ClassicGroup group = (ClassicGroup) groups.find(request.groupId());
         if (group == null) {
             if (generation > NO_GENERATION) {
                 throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);

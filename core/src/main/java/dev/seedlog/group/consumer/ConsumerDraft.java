@@ -7,13 +7,11 @@ import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.consumer.assignor.Assignor;
 import dev.seedlog.group.modern.Assignment;
-import dev.seedlog.group.modern.CurrentAssignment;
 import dev.seedlog.group.modern.GroupDraft;
 import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     /** Begins a decision on a group that no other object refers to. */
     ConsumerDraft(GroupContext context, ConsumerGroupConfig config, ConsumerGroup copy,
             DecisionBuilder<GroupRecord> decision) {
-        super(context, copy, decision);
+        super(context, config, copy, decision);
         this.context = context;
         this.config = config;
         this.group = copy;
@@ -47,33 +45,6 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
 
     ConsumerGroup group() {
         return group;
-    }
-
-    /**
-     * Finds the member that a join continues: a known one, or the successor of a static one. Null stands for a new one.
-     *
-     * @param isClassic whether the client uses the classic protocol, in which a static member replaces a live one
-     * @throws RejectedException if the group is full, or if another member holds the instance id
-     */
-    @Nullable ModernMember<Uuid, ConsumerMetadata> admit(String memberId, @Nullable String instanceId,
-            boolean isClassic) {
-        ModernMember<Uuid, ConsumerMetadata> known = group.member(memberId);
-        ModernMember<Uuid, ConsumerMetadata> holder = group.staticMember(instanceId);
-        if (holder != null && holder != known) {
-            boolean isReleased = holder.current().epoch() == CurrentAssignment.AWAY_EPOCH;
-            if (known != null || !isReleased && !isClassic && !holder.metadata().isClassic()) {
-                throw new RejectedException(ErrorCode.UNRELEASED_INSTANCE_ID, "Member " + memberId
-                        + " cannot join, because instance id " + instanceId + " belongs to member " + holder.id()
-                        + ".");
-            }
-            return replace(holder, memberId);
-        }
-        // group.consumer.max.size limits only new members.
-        if (known == null && group.size() >= config.maxSize()) {
-            throw new RejectedException(ErrorCode.GROUP_MAX_SIZE_REACHED,
-                    "The consumer group has reached its maximum capacity of " + config.maxSize() + " members.");
-        }
-        return known;
     }
 
     /** Sets the metadata of a member, which is null if it is new. A change of the assignor's input raises the epoch. */
@@ -124,7 +95,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     /** Computes a new target if the group has changed and its assignment interval is over. */
     void refreshTarget() {
         checkMetadata();
-        if (group.isTargetStale() && isTargetDue(config.assignmentIntervalMs(group.id()))) {
+        if (isTargetDue()) {
             Assignor assignor = config.assignorOf(group);
             setTarget(assignor.assign(GroupSpecs.of(group, context.env().topics())), assignor.name());
         }
@@ -178,7 +149,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     @Override
     protected int sessionTimeoutMs(ModernMember<Uuid, ConsumerMetadata> member) {
         ConsumerMetadata.Classic classic = member.metadata().classic();
-        return classic != null ? classic.sessionTimeoutMs() : config.sessionTimeoutMs(group.id());
+        return classic != null ? classic.sessionTimeoutMs() : super.sessionTimeoutMs(member);
     }
 
     @Override

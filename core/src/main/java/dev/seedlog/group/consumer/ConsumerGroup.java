@@ -1,7 +1,6 @@
 package dev.seedlog.group.consumer;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.Multiset;
 import dev.seedlog.group.TopicTracker;
@@ -11,7 +10,6 @@ import dev.seedlog.group.modern.ModernGroup;
 import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -62,12 +60,7 @@ final class ConsumerGroup extends ModernGroup<Uuid, ConsumerMetadata> {
      * @throws RejectedException with GROUP_ID_NOT_FOUND if it does not exist or has another type
      */
     static ConsumerGroup require(GroupStore groups, String groupId) {
-        Group group = groups.find(groupId);
-        if (group instanceof ConsumerGroup consumers) {
-            return consumers;
-        }
-        throw new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND,
-                "Group " + groupId + (group == null ? " not found." : " is not a consumer group."));
+        return groups.require(groupId, ConsumerGroup.class, TYPE_NAME);
     }
 
     @Override
@@ -79,8 +72,8 @@ final class ConsumerGroup extends ModernGroup<Uuid, ConsumerMetadata> {
         return subscriptions;
     }
 
-    /** The same metadata with the subscription object that other members already have. */
-    ConsumerMetadata share(ConsumerMetadata metadata) {
+    @Override
+    public ConsumerMetadata share(ConsumerMetadata metadata) {
         return metadata.with(subscriptions.shared(metadata.subscription()));
     }
 

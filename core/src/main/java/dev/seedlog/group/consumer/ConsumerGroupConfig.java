@@ -3,23 +3,29 @@ package dev.seedlog.group.consumer;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConsumerAssignorNames;
-import dev.seedlog.base.config.GroupConfigKey;
 import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.consumer.assignor.Assignor;
 import dev.seedlog.group.consumer.assignor.RangeAssignor;
 import dev.seedlog.group.consumer.assignor.UniformAssignor;
+import dev.seedlog.group.modern.ModernGroupConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The settings {@code group.consumer.*} of the broker, and {@code consumer.*} of single groups. */
-final class ConsumerGroupConfig {
+/**
+ * The settings of consumer groups. A group can override these defaults under their names without "group.":
+ * <ul>
+ * <li>{@code group.consumer.session.timeout.ms}, from {@code group.consumer.min.session.timeout.ms} to
+ *     {@code group.consumer.max.session.timeout.ms};
+ * <li>{@code group.consumer.heartbeat.interval.ms}, from {@code group.consumer.min.heartbeat.interval.ms} to
+ *     {@code group.consumer.max.heartbeat.interval.ms};
+ * <li>{@code group.consumer.assignment.interval.ms}, from {@code group.consumer.min.assignment.interval.ms} to
+ *     {@code group.consumer.max.assignment.interval.ms}.
+ * </ul>
+ * {@code group.consumer.max.size} and the other settings are the same for all groups.
+ */
+final class ConsumerGroupConfig extends ModernGroupConfig {
 
-    private static final GroupConfigKey SESSION_TIMEOUT_MS = GroupConfigKey.of("consumer.session.timeout.ms");
-    private static final GroupConfigKey HEARTBEAT_INTERVAL_MS = GroupConfigKey.of("consumer.heartbeat.interval.ms");
-    private static final GroupConfigKey ASSIGNMENT_INTERVAL_MS = GroupConfigKey.of("consumer.assignment.interval.ms");
-
-    private final DynamicGroupConfig settings;
     private final List<Assignor> assignors = new ArrayList<>();
     private final MigrationPolicy migrationPolicy;
 
@@ -33,7 +39,7 @@ final class ConsumerGroupConfig {
     }
 
     ConsumerGroupConfig(DynamicGroupConfig settings) {
-        this.settings = settings;
+        super(settings, ConsumerGroup.TYPE_NAME);
         Config broker = settings.broker();
         List<Assignor> all = List.of(new UniformAssignor(), new RangeAssignor());
         for (String name : ConsumerAssignorNames.of(broker)) {
@@ -43,37 +49,9 @@ final class ConsumerGroupConfig {
                 .getRequiredString(BrokerConfigKeys.GROUP_CONSUMER_MIGRATION_POLICY).toUpperCase(Locale.ROOT));
     }
 
-    /**
-     * {@code group.consumer.session.timeout.ms}, or the group's own value between
-     * {@code group.consumer.min.session.timeout.ms} and {@code group.consumer.max.session.timeout.ms}.
-     */
-    int sessionTimeoutMs(String groupId) {
-        return settings.of(groupId, SESSION_TIMEOUT_MS);
-    }
-
-    /**
-     * {@code group.consumer.heartbeat.interval.ms}, or the group's own value between
-     * {@code group.consumer.min.heartbeat.interval.ms} and {@code group.consumer.max.heartbeat.interval.ms}.
-     */
-    int heartbeatIntervalMs(String groupId) {
-        return settings.of(groupId, HEARTBEAT_INTERVAL_MS);
-    }
-
-    /**
-     * {@code group.consumer.assignment.interval.ms}, or the group's own value between
-     * {@code group.consumer.min.assignment.interval.ms} and {@code group.consumer.max.assignment.interval.ms}.
-     */
-    int assignmentIntervalMs(String groupId) {
-        return settings.of(groupId, ASSIGNMENT_INTERVAL_MS);
-    }
-
-    int maxSize() {
-        return settings.broker().getInt(BrokerConfigKeys.GROUP_CONSUMER_MAX_SIZE);
-    }
-
     /** {@code group.consumer.regex.refresh.interval.ms}. */
     int regexRefreshIntervalMs() {
-        return settings.broker().getInt(BrokerConfigKeys.GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS);
+        return settings().broker().getInt(BrokerConfigKeys.GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS);
     }
 
     MigrationPolicy migrationPolicy() {

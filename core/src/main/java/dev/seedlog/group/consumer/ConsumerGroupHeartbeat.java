@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerGroupHeartbeat {
 
     private static final short FIRST_VERSION_WITH_OWN_MEMBER_ID = 1;
-    private static final int UNCHANGED_TIMEOUT = -1;
 
     private final GroupContext context;
     private final ConsumerGroupConfig config;
@@ -107,15 +106,9 @@ final class ConsumerGroupHeartbeat {
     private ConsumerGroupHeartbeatResponse leave(ConsumerGroupHeartbeatRequest request,
             DecisionBuilder<GroupRecord> decision) {
         ConsumerDraft draft = ConsumerDraft.of(context, config, request.groupId(), decision);
-        ModernMember<Uuid, ConsumerMetadata> member =
-                draft.group().requireMember(request.memberId(), request.instanceId());
-        if (request.memberEpoch() == CurrentAssignment.AWAY_EPOCH) {
-            draft.suspend(member);
-        } else {
-            draft.remove(member, "member " + member.id() + " left");
-        }
+        draft.leave(request.memberId(), request.instanceId(), request.memberEpoch());
         draft.finish();
-        return ConsumerGroupHeartbeatResponse.builder().memberId(member.id()).memberEpoch(request.memberEpoch())
+        return ConsumerGroupHeartbeatResponse.builder().memberId(request.memberId()).memberEpoch(request.memberEpoch())
                 .build();
     }
 
@@ -125,15 +118,10 @@ final class ConsumerGroupHeartbeat {
         Subscription subscription = request.subscribedTopicNames() == null
                 ? new Subscription(last.subscription().topics(), regex)
                 : Subscription.of(request.subscribedTopicNames(), regex);
-        return new ConsumerMetadata(orElse(request.instanceId(), last.instanceId()),
-                orElse(request.rackId(), last.rack()), client, subscription,
-                request.rebalanceTimeoutMs() == UNCHANGED_TIMEOUT ? last.rebalanceTimeoutMs()
-                        : request.rebalanceTimeoutMs(),
-                orElse(request.serverAssignor(), last.assignor()), null);
-    }
-
-    private static @Nullable String orElse(@Nullable String sent, @Nullable String last) {
-        return sent == null ? last : sent;
+        return new ConsumerMetadata(HeartbeatRules.orLast(request.instanceId(), last.instanceId()),
+                HeartbeatRules.orLast(request.rackId(), last.rack()), client, subscription,
+                HeartbeatRules.orLast(request.rebalanceTimeoutMs(), last.rebalanceTimeoutMs()),
+                HeartbeatRules.orLast(request.serverAssignor(), last.assignor()), null);
     }
 
     private static @Nullable Assignment<Uuid> claimed(ConsumerGroupHeartbeatRequest request,
@@ -152,7 +140,7 @@ final class ConsumerGroupHeartbeat {
         var response = ConsumerGroupHeartbeatResponse.builder().memberId(member.id())
                 .memberEpoch(member.current().epoch())
                 .heartbeatIntervalMs(config.heartbeatIntervalMs(request.groupId()));
-        boolean isFull = request.rebalanceTimeoutMs() != UNCHANGED_TIMEOUT && hasSubscription(request)
+        boolean isFull = request.rebalanceTimeoutMs() != HeartbeatRules.UNCHANGED && hasSubscription(request)
                 && request.topicPartitions() != null;
         if (hasNews || isFull) {
             response.assignment(ConsumerGroupHeartbeatResponse.Assignment.builder()

@@ -8,8 +8,9 @@ import dev.seedlog.group.classic.Protocol;
 import dev.seedlog.group.modern.Assignment;
 import dev.seedlog.group.modern.CurrentAssignment;
 import dev.seedlog.group.modern.MemberState;
-import dev.seedlog.group.modern.ModernMember;
+import dev.seedlog.group.modern.ModernReplay;
 import dev.seedlog.group.modern.TargetEpoch;
+import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.ConsumerGroupMemberMetadataKey;
@@ -23,84 +24,49 @@ import dev.seedlog.wire.coordinator.ConsumerGroupTargetAssignmentMemberValue;
 import dev.seedlog.wire.coordinator.ConsumerGroupTargetAssignmentMetadataKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupTargetAssignmentMetadataValue;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
-/**
- * Applies the records of consumer groups. Compaction removes earlier records, so any value can be the first of its
- * group or member, and a tombstone may find nothing to delete.
- */
-final class ConsumerReplay {
-
-    private final GroupStore groups;
+/** Applies the records of consumer groups. */
+final class ConsumerReplay extends ModernReplay<Uuid, ConsumerMetadata, ConsumerGroup> {
 
     ConsumerReplay(GroupStore groups) {
-        this.groups = groups;
+        super(groups, ConsumerGroup.class, ConsumerMetadata.NONE);
+    }
+
+    @Override
+    protected ConsumerGroup create(String groupId) {
+        return new ConsumerGroup(groupId);
+    }
+
+    @Override
+    protected ConsumerGroup copy(ConsumerGroup group) {
+        return new ConsumerGroup(group);
     }
 
     void apply(GroupRecord record) {
+        WireMessage any = record.value();
         if (record.key() instanceof ConsumerGroupMetadataKey key) {
-            if (record.value() instanceof ConsumerGroupMetadataValue value) {
-                change(key.groupId(), record, group -> group.setEpoch(value.epoch(), value.metadataHash()));
-            } else if (groups.find(key.groupId()) instanceof ConsumerGroup) {
-                groups.remove(key.groupId());
+            if (any instanceof ConsumerGroupMetadataValue value) {
+                change(key.groupId(), false, group -> group.setEpoch(value.epoch(), value.metadataHash()));
+            } else {
+                delete(key.groupId());
             }
-        } else if (record.key() instanceof ConsumerGroupTargetAssignmentMetadataKey key) {
-            change(key.groupId(), record, group -> group.setTargetEpoch(
-                    record.value() instanceof ConsumerGroupTargetAssignmentMetadataValue value
-                            ? new TargetEpoch(value.assignmentEpoch(), value.assignmentTimestamp())
-                            : TargetEpoch.INITIAL));
         } else if (record.key() instanceof ConsumerGroupRegularExpressionKey key) {
-            change(key.groupId(), record, group -> group.resolve(key.regularExpression(),
-                    record.value() instanceof ConsumerGroupRegularExpressionValue value
+            change(key.groupId(), any == null, group -> group.resolve(key.regularExpression(),
+                    any instanceof ConsumerGroupRegularExpressionValue value
                             ? Subscription.of(value.topics(), null).topics() : null));
-        } else {
-            applyToMember(record);
-        }
-    }
-
-    private void applyToMember(GroupRecord record) {
-        if (record.key() instanceof ConsumerGroupMemberMetadataKey key) {
-            change(key.groupId(), record, group -> {
-                if (record.value() instanceof ConsumerGroupMemberMetadataValue value) {
-                    group.put(member(group, key.memberId()).withMetadata(group.share(metadata(value))));
-                } else {
-                    group.remove(key.memberId());
-                }
-            });
+        } else if (record.key() instanceof ConsumerGroupTargetAssignmentMetadataKey key) {
+            setTargetEpoch(key.groupId(), any instanceof ConsumerGroupTargetAssignmentMetadataValue value
+                    ? new TargetEpoch(value.assignmentEpoch(), value.assignmentTimestamp()) : null);
+        } else if (record.key() instanceof ConsumerGroupMemberMetadataKey key) {
+            setMetadata(key.groupId(), key.memberId(),
+                    any instanceof ConsumerGroupMemberMetadataValue value ? metadata(value) : null);
         } else if (record.key() instanceof ConsumerGroupTargetAssignmentMemberKey key) {
-            changeMember(key.groupId(), key.memberId(), record, member -> member.withTarget(
-                    record.value() instanceof ConsumerGroupTargetAssignmentMemberValue value ? target(value)
-                            : Assignment.empty()));
+            setTarget(key.groupId(), key.memberId(),
+                    any instanceof ConsumerGroupTargetAssignmentMemberValue value ? target(value) : null);
         } else if (record.key() instanceof ConsumerGroupCurrentMemberAssignmentKey key) {
-            changeMember(key.groupId(), key.memberId(), record, member -> member.withCurrent(
-                    record.value() instanceof ConsumerGroupCurrentMemberAssignmentValue value ? current(value)
-                            : CurrentAssignment.none()));
+            setCurrent(key.groupId(), key.memberId(),
+                    any instanceof ConsumerGroupCurrentMemberAssignmentValue value ? current(value) : null);
         }
-    }
-
-    /** A value replaces a group of another type, such as the classic one that earlier offsets have created. */
-    private void change(String groupId, GroupRecord record, Consumer<ConsumerGroup> change) {
-        ConsumerGroup group = groups.find(groupId) instanceof ConsumerGroup known ? new ConsumerGroup(known)
-                : record.value() == null ? null : new ConsumerGroup(groupId);
-        if (group != null) {
-            change.accept(group);
-            groups.put(group);
-        }
-    }
-
-    private void changeMember(String groupId, String memberId, GroupRecord record,
-            UnaryOperator<ModernMember<Uuid, ConsumerMetadata>> change) {
-        change(groupId, record, group -> {
-            if (record.value() != null || group.member(memberId) != null) {
-                group.put(change.apply(member(group, memberId)));
-            }
-        });
-    }
-
-    private static ModernMember<Uuid, ConsumerMetadata> member(ConsumerGroup group, String memberId) {
-        ModernMember<Uuid, ConsumerMetadata> known = group.member(memberId);
-        return known != null ? known : ModernMember.of(memberId, ConsumerMetadata.NONE);
     }
 
     private static ConsumerMetadata metadata(ConsumerGroupMemberMetadataValue value) {

@@ -4,6 +4,7 @@ import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.Groups;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.consumer.ConsumerGroups;
+import dev.seedlog.group.streams.StreamsGroups;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import java.util.List;
 import java.util.function.Function;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** The types of groups. Each has a package with its {@link Groups}, and one line here with its records. */
 enum GroupType {
     CLASSIC(ClassicGroups::new, List.of(CoordinatorRecordType.GROUP_METADATA)),
-    CONSUMER(ConsumerGroups::new, ConsumerGroups.RECORD_TYPES);
+    CONSUMER(ConsumerGroups::new, ConsumerGroups.RECORD_TYPES),
+    STREAMS(StreamsGroups::new, StreamsGroups.RECORD_TYPES);
 
     /** The type of a group that a committed offset creates, as in Kafka. */
     static final GroupType OF_OFFSETS = CLASSIC;

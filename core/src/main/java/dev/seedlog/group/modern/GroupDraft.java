@@ -9,6 +9,8 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.RebalanceReasons;
 import dev.seedlog.group.TopicTracker;
 import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -31,14 +33,17 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
     private static final int MAX_SHOWN_PARTITIONS = 24;
 
     private final GroupContext context;
+    private final ModernGroupConfig config;
     private final ModernGroup<K, M> group;
     private final DecisionBuilder<GroupRecord> decision;
     private final List<GroupRecord> records = new ArrayList<>();
     private boolean hasNewEpoch;
 
     /** Begins a decision on a copy of a group. */
-    protected GroupDraft(GroupContext context, ModernGroup<K, M> copy, DecisionBuilder<GroupRecord> decision) {
+    protected GroupDraft(GroupContext context, ModernGroupConfig config, ModernGroup<K, M> copy,
+            DecisionBuilder<GroupRecord> decision) {
         this.context = context;
+        this.config = config;
         this.group = copy;
         this.decision = decision;
     }
@@ -49,13 +54,17 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
     /** The {@link TopicTracker#hash} of the topics that the group needs now. */
     protected abstract long currentMetadataHash();
 
-    protected abstract int sessionTimeoutMs(ModernMember<K, M> member);
+    protected int sessionTimeoutMs(ModernMember<K, M> member) {
+        return config.sessionTimeoutMs(group.id());
+    }
 
     /** The name of a topic in an assignment, for people. */
     protected abstract String nameOf(K topic);
 
     /** A member with this metadata has left, or has replaced it. */
-    protected abstract void metadataRemoved(M metadata);
+    protected void metadataRemoved(M metadata) {
+        // Only a type that keeps state for the values of its members has work here.
+    }
 
     public DecisionBuilder<GroupRecord> decision() {
         return decision;
@@ -88,6 +97,43 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
         return member;
     }
 
+    /**
+     * Finds the member that a join continues: a known one, or the successor of a static one. Null stands for a new one.
+     *
+     * @param isClassic whether the client uses the classic protocol, in which a static member replaces a live one
+     * @throws RejectedException if the group is full, or if another member holds the instance id
+     */
+    public @Nullable ModernMember<K, M> admit(String memberId, @Nullable String instanceId,
+            boolean isClassic) {
+        ModernMember<K, M> known = group.member(memberId);
+        ModernMember<K, M> holder = group.staticMember(instanceId);
+        if (holder != null && holder != known) {
+            boolean isReleased = holder.current().epoch() == CurrentAssignment.AWAY_EPOCH;
+            if (known != null || !isReleased && !isClassic && !holder.metadata().isClassic()) {
+                throw new RejectedException(ErrorCode.UNRELEASED_INSTANCE_ID, "Member " + memberId
+                        + " cannot join, because instance id " + instanceId + " belongs to member " + holder.id()
+                        + ".");
+            }
+            return replace(holder, memberId);
+        }
+        if (known == null && group.size() >= config.maxSize()) {
+            throw new RejectedException(ErrorCode.GROUP_MAX_SIZE_REACHED,
+                    "The " + group.typeName() + " group has reached its maximum capacity of " + config.maxSize()
+                            + " members.");
+        }
+        return known;
+    }
+
+    /** Handles a heartbeat with a negative epoch: the member leaves, for good or until its next process joins. */
+    public void leave(String memberId, @Nullable String instanceId, int epoch) {
+        ModernMember<K, M> member = group.requireMember(memberId, instanceId);
+        if (epoch == CurrentAssignment.AWAY_EPOCH) {
+            suspend(member);
+        } else {
+            remove(member, "member " + memberId + " left");
+        }
+    }
+
     /** Removes a member. Its partitions are released at once. */
     public void remove(ModernMember<K, M> member, String reason) {
         delete(member);
@@ -100,14 +146,14 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
     }
 
     /** Gives the place and the partitions of a static member to its next process (KIP-345). */
-    public ModernMember<K, M> replace(ModernMember<K, M> old, String memberId) {
+    private ModernMember<K, M> replace(ModernMember<K, M> old, String memberId) {
         delete(old);
         return put(new ModernMember<>(memberId, old.metadata(), old.target(),
                 old.current().withEpochs(CurrentAssignment.JOIN_EPOCH, CurrentAssignment.JOIN_EPOCH)));
     }
 
     /** Keeps the partitions of a static member for its next process, until its session expires. */
-    public void suspend(ModernMember<K, M> member) {
+    private void suspend(ModernMember<K, M> member) {
         CurrentAssignment<K> current = member.current();
         put(member.withCurrent(new CurrentAssignment<>(CurrentAssignment.AWAY_EPOCH, current.previousEpoch(),
                 current.state(), current.assigned().atEpoch(0), Assignment.empty())));
@@ -136,9 +182,10 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
     }
 
     /** Whether the target is stale and may be computed now. A single member has no other joins to wait for. */
-    public boolean isTargetDue(int assignmentIntervalMs) {
+    public boolean isTargetDue() {
         return group.isTargetStale() && (group.size() == 1
-                || group.targetEpoch().isOlderThan(assignmentIntervalMs, decision.at().epochMillis()));
+                || group.targetEpoch().isOlderThan(config.assignmentIntervalMs(group.id()),
+                        decision.at().epochMillis()));
     }
 
     /** Sets the target for the group epoch. {@code targets} has one for each member, in their order. */

@@ -4,10 +4,22 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** The checks that the heartbeats of all modern groups share. Each throws a {@link RejectedException}. */
+/** The rules that the heartbeats of all modern groups share. Each check throws a {@link RejectedException}. */
 public final class HeartbeatRules {
 
+    /** The value of a number that a heartbeat leaves unchanged. */
+    public static final int UNCHANGED = -1;
+
     private HeartbeatRules() {
+    }
+
+    /** The value of a field after a heartbeat, in which null leaves it unchanged. */
+    public static @Nullable String orLast(@Nullable String sent, @Nullable String last) {
+        return sent == null ? last : sent;
+    }
+
+    public static int orLast(int sent, int last) {
+        return sent == UNCHANGED ? last : sent;
     }
 
     /** Rejects blank ids with INVALID_REQUEST. Null stands for an id that the request may lack. */
@@ -21,7 +33,7 @@ public final class HeartbeatRules {
 
     /** Rejects an epoch without a meaning, or without the fields that it needs, with INVALID_REQUEST. */
     public static void requireEpoch(int epoch, @Nullable String instanceId, int rebalanceTimeoutMs) {
-        require(epoch != CurrentAssignment.JOIN_EPOCH || rebalanceTimeoutMs != -1,
+        require(epoch != CurrentAssignment.JOIN_EPOCH || rebalanceTimeoutMs != UNCHANGED,
                 "RebalanceTimeoutMs must be provided in first request.");
         require(epoch != CurrentAssignment.AWAY_EPOCH || instanceId != null, "InstanceId can't be null.");
         require(epoch >= CurrentAssignment.AWAY_EPOCH, "MemberEpoch is invalid.");

@@ -73,6 +73,11 @@ public abstract class ModernGroup<K extends Comparable<K>, M extends MemberMetad
      */
     protected abstract long expectedPartitions();
 
+    /** Metadata equal to this, with the objects that other members already have in place of its own. */
+    public M share(M metadata) {
+        return metadata;
+    }
+
     @Override
     public String id() {
         return id;

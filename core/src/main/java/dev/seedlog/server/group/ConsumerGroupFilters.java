@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.group.consumer.ConsumerGroups;
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.AccessFilter;
 import dev.seedlog.server.security.ClientAccess;
@@ -26,7 +25,7 @@ final class ConsumerGroupFilters {
         List<String> topics = requireNonNullElse(request.subscribedTopicNames(), List.of());
         // The coordinator rejects a longer list, so its checks would be wasted.
         if (topics.size() > ConsumerGroups.MAX_SUBSCRIBED_TOPICS
-                || topics.stream().allMatch(topic -> access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic))) {
+                || GroupFilters.mayDescribeAll(access, topics.stream())) {
             next.handle(context, request);
         } else {
             context.respond(ConsumerGroupHeartbeatResponse.ofError(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
@@ -43,12 +42,11 @@ final class ConsumerGroupFilters {
 
     private static ConsumerGroupDescribeResponse.DescribedGroup visible(ClientAccess access,
             ConsumerGroupDescribeResponse.DescribedGroup group) {
-        boolean isAllowed = group.members().stream()
+        Stream<String> topics = group.members().stream()
                 .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
                 .flatMap(assignment -> assignment.topicPartitions().stream())
-                .map(ConsumerGroupDescribeResponse.TopicPartitions::topicName).distinct()
-                .allMatch(topic -> access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
-        if (!isAllowed) {
+                .map(ConsumerGroupDescribeResponse.TopicPartitions::topicName);
+        if (!GroupFilters.mayDescribeAll(access, topics)) {
             return ConsumerGroupHandlers.notDescribed(group.groupId(),
                     new Rejection(ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                             "The group has described topic(s) that the client is not authorized to describe."));

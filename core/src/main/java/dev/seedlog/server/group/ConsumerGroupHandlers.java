@@ -16,7 +16,6 @@ import dev.seedlog.request.grant.Grants;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.MachineReplies;
-import dev.seedlog.server.service.ResultCollector;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
@@ -24,6 +23,7 @@ import dev.seedlog.wire.message.ConsumerGroupDescribeRequest;
 import dev.seedlog.wire.message.ConsumerGroupDescribeResponse;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -53,7 +53,10 @@ final class ConsumerGroupHandlers {
                 .filteredBy(ConsumerGroupFilters.HEARTBEAT)
                 .failsWithErrorCode(ConsumerGroupHeartbeatResponse::ofError).handledBy(this::heartbeat);
         apis.serve(Api.CONSUMER_GROUP_DESCRIBE, ConsumerGroupDescribeRequest::read)
-                .ownedByShards(new ConsumerGroupDescribeSplitter())
+                .ownedByShards(new GroupIdSplitter<>(ConsumerGroupDescribeRequest::groupIds,
+                        (request, ids) -> request.toBuilder().groupIds(ids).build(),
+                        ConsumerGroupDescribeResponse::groups,
+                        ConsumerGroupHandlers::described))
                 .needs(AclOperation.DESCRIBE, ResourceType.GROUP).filteredBy(ConsumerGroupFilters.DESCRIBE)
                 .failsWith(ConsumerGroupHandlers::describeFailed).handledBy(this::describe);
     }
@@ -80,23 +83,16 @@ final class ConsumerGroupHandlers {
             context.respond(describeFailed(request, context.version(), ErrorCode.UNSUPPORTED_VERSION));
             return;
         }
-        var responses = new ResultCollector<ConsumerGroupDescribeResponse.DescribedGroup>(context,
-                groups -> context.respond(ConsumerGroupDescribeResponse.builder().groups(groups.stream()
-                        .map(group -> group.toBuilder().authorizedOperations(AuthorizedOperations.onGroup(
-                                request.includeAuthorizedOperations() && group.errorCode() == ErrorCode.NONE.code()))
-                                .build())
-                        .toList()).build()));
-        for (String groupId : request.groupIds()) {
-            var reply = responses.next(rejection -> notDescribed(groupId, rejection));
-            if (groupId.isEmpty()) {
-                reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
-            } else {
-                coordinators.submit(groupId,
-                        groups -> ResultCollector.charged(context, groups.of(ConsumerGroups.class).describe(groupId)),
-                        reply);
-            }
-        }
-        responses.allAsked();
+        int operations = AuthorizedOperations.onGroup(request.includeAuthorizedOperations());
+        GroupAdminHandlers.describeEach(context, coordinators, request.groupIds(),
+                (groups, groupId) -> groups.of(ConsumerGroups.class).describe(groupId),
+                ConsumerGroupHandlers::notDescribed,
+                groups -> described(groups.stream().map(group -> group.errorCode() != ErrorCode.NONE.code() ? group
+                        : group.toBuilder().authorizedOperations(operations).build()).toList()));
+    }
+
+    private static ConsumerGroupDescribeResponse described(List<ConsumerGroupDescribeResponse.DescribedGroup> groups) {
+        return ConsumerGroupDescribeResponse.builder().groups(groups).build();
     }
 
     private boolean isEnabled() {
@@ -110,7 +106,6 @@ final class ConsumerGroupHandlers {
 
     /** The response if a whole ConsumerGroupDescribe request fails. */
     private static WireMessage describeFailed(ConsumerGroupDescribeRequest request, short version, ErrorCode error) {
-        return ConsumerGroupDescribeResponse.builder()
-                .groups(request.groupIds().stream().map(id -> notDescribed(id, Rejection.of(error))).toList()).build();
+        return described(request.groupIds().stream().map(id -> notDescribed(id, Rejection.of(error))).toList());
     }
 }

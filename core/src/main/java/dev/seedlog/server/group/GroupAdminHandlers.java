@@ -5,6 +5,7 @@ import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.NameFilter;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.request.RequestContext;
@@ -21,6 +22,8 @@ import dev.seedlog.wire.message.ListGroupsResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Serves the administration of groups:
@@ -66,6 +69,25 @@ public final class GroupAdminHandlers {
             complete.add(group.toBuilder().authorizedOperations(AuthorizedOperations.onGroup(isIncluded)).build());
         }
         return DescribeGroupsResponse.builder().groups(complete).build();
+    }
+
+    /** Responds to the request that describes groups of one modern type. */
+    static <G extends WireMessage> void describeEach(RequestContext context,
+            CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, List<String> groupIds,
+            BiFunction<GroupMachine, String, Command<GroupRecord, G>> describe,
+            BiFunction<String, Rejection, G> onRejection, Function<List<G>, WireMessage> response) {
+        ResultCollector<G> results = new ResultCollector<>(context, groups -> context.respond(response.apply(groups)));
+        for (String groupId : groupIds) {
+            Reply<G> reply = results.next(rejection -> onRejection.apply(groupId, rejection));
+            if (groupId.isEmpty()) {
+                reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
+            } else {
+                coordinators.submit(groupId,
+                        groups -> ResultCollector.charged(context, describe.apply(groups, groupId)),
+                        reply);
+            }
+        }
+        results.allAsked();
     }
 
     void list(RequestContext context, ListGroupsRequest request) {

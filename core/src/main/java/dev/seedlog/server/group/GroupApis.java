@@ -1,7 +1,6 @@
 package dev.seedlog.server.group;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupMachine;
 import dev.seedlog.metadata.AclOperation;
@@ -10,7 +9,9 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DeleteGroupsRequest;
+import dev.seedlog.wire.message.DeleteGroupsResponse;
 import dev.seedlog.wire.message.DescribeGroupsRequest;
+import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.HeartbeatRequest;
 import dev.seedlog.wire.message.HeartbeatResponse;
 import dev.seedlog.wire.message.JoinGroupRequest;
@@ -25,29 +26,35 @@ import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
 import dev.seedlog.wire.message.TxnOffsetCommitRequest;
+import java.util.LinkedHashSet;
+import java.util.List;
 
-/** The rows of the APIs of consumer groups. The shard of the group coordinator handles them. */
+/** The rows of the APIs of classic groups, and of those that all types share. */
 final class GroupApis {
 
     private GroupApis() {
     }
 
-    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
-            DynamicGroupConfig settings) {
+    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
         registerMembership(apis, new GroupMembershipHandlers(groups, shard.partitions().grants()));
-        new ConsumerGroupHandlers(groups, settings, shard.partitions().grants()).register(apis);
         registerOffsets(apis, shard, groups);
         GroupAdminHandlers admin = new GroupAdminHandlers(groups);
         apis.serve(Api.DESCRIBE_GROUPS, DescribeGroupsRequest::read)
-                .ownedByShards(new DescribeGroupsSplitter())
+                .ownedByShards(new GroupIdSplitter<>(DescribeGroupsRequest::groups,
+                        (request, ids) -> request.toBuilder().groups(ids).build(), DescribeGroupsResponse::groups,
+                        results -> DescribeGroupsResponse.builder().groups(results).build()))
                 .needs(AclOperation.DESCRIBE, ResourceType.GROUP).filteredBy(GroupFilters.OPERATIONS)
                 .failsWith(GroupAdminHandlers::describeFailed).handledBy(admin::describe);
         apis.serve(Api.LIST_GROUPS, ListGroupsRequest::read)
                 .ownedByShards(new ListGroupsSplitter())
                 .filteredBy(GroupFilters.LIST)
                 .failsWithErrorCode(ListGroupsResponse::ofError).handledBy(admin::list);
+        // A duplicate group is deleted once, and has one result.
         apis.serve(Api.DELETE_GROUPS, DeleteGroupsRequest::read)
-                .ownedByShards(new DeleteGroupsSplitter())
+                .ownedByShards(new GroupIdSplitter<>(request -> List.copyOf(new LinkedHashSet<>(request.groupsNames())),
+                        (DeleteGroupsRequest request, List<String> ids) -> request.toBuilder().groupsNames(ids).build(),
+                        DeleteGroupsResponse::results,
+                        results -> DeleteGroupsResponse.builder().results(results).build()))
                 .needs(AclOperation.DELETE, ResourceType.GROUP)
                 .failsWith(GroupAdminHandlers::deleteFailed).handledBy(admin::delete);
     }

@@ -2,12 +2,14 @@ package dev.seedlog.server.group;
 
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.service.Checks;
 import dev.seedlog.server.service.ResponseFilter;
 import dev.seedlog.wire.message.DescribeGroupsRequest;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ListGroupsResponse;
+import java.util.stream.Stream;
 
 /** The checks of responses about groups. */
 public final class GroupFilters {
@@ -33,5 +35,10 @@ public final class GroupFilters {
                     .build();
 
     private GroupFilters() {
+    }
+
+    /** Whether a client has DESCRIBE on all topics. The first denial is logged. */
+    static boolean mayDescribeAll(ClientAccess access, Stream<String> topics) {
+        return topics.distinct().allMatch(topic -> access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
     }
 }

@@ -26,6 +26,7 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.BrokerService;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.CoordinatorTopic;
+import dev.seedlog.server.service.NestedRequests;
 import dev.seedlog.server.service.NewTopicSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class GroupService implements BrokerService {
     private static final long MS_PER_MINUTE = 60_000;
 
     private final BrokerShard shard;
+    private final NestedRequests nested;
     private final Config config;
     private final GroupCoordinatorMetrics coordinatorMetrics;
     private final UserBudget budget;
@@ -46,8 +48,9 @@ public final class GroupService implements BrokerService {
     private final GroupMetrics groupMetrics;
     private final GroupEnv groupEnv;
 
-    /** Creates the service without partitions. */
-    public GroupService(BrokerShard shard) {
+    /** Creates the service without partitions. {@code nested} creates the internal topics of streams groups. */
+    public GroupService(BrokerShard shard, NestedRequests nested) {
+        this.nested = nested;
         ShardEnv env = shard.env();
         this.shard = shard;
         config = shard.node().config();
@@ -73,7 +76,9 @@ public final class GroupService implements BrokerService {
 
     @Override
     public void register(ApiTable apis) {
-        GroupApis.register(apis, shard, coordinators, groupEnv.settings());
+        GroupApis.register(apis, shard, coordinators);
+        new ConsumerGroupHandlers(coordinators, groupEnv.settings(), shard.partitions().grants()).register(apis);
+        new StreamsGroupHandlers(coordinators, groupEnv.settings(), nested).register(apis);
     }
 
     @Override

@@ -65,12 +65,18 @@ public final class ResultCollector<A> {
      * before it waits for a commit. When the response is full, the read is rejected with MESSAGE_TOO_LARGE.
      */
     public static <T, P extends WireMessage> Command<T, P> charged(RequestContext context, Command<T, P> read) {
+        return charged(context, read, result -> result);
+    }
+
+    /** Like {@link #charged(RequestContext, Command)}, for a result of which {@code message} is the large part. */
+    public static <T, R> Command<T, R> charged(RequestContext context, Command<T, R> read,
+            Function<R, WireMessage> message) {
         return at -> {
             if (context.holdsTooMuch()) {
                 throw new RejectedException(ErrorCode.MESSAGE_TOO_LARGE, RESPONSE_FULL);
             }
-            Decision<T, P> decision = read.decide(at);
-            context.holdPart(requireNonNull(decision.response()));
+            Decision<T, R> decision = read.decide(at);
+            context.holdPart(message.apply(requireNonNull(decision.response())));
             return decision;
         };
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.server.shard;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Clock;
@@ -10,12 +12,15 @@ import dev.seedlog.request.ForwardedRequest;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.request.memory.ResponseBacklog;
+import dev.seedlog.request.memory.ResponseMemory;
 import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.server.connection.FrameLoans;
 import dev.seedlog.server.connection.Loan;
 import dev.seedlog.server.pipeline.RequestPipeline;
+import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ProduceResponse;
+import dev.seedlog.wire.message.RequestHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -104,6 +109,34 @@ public final class ShardRequests {
         FrameLoans.Lent lent = loans.lend(context.connection(), frame);
         mailbox.send(shard, new RequestMessage.Frame(number, context.client(), lent.bytes(), lent.loan()));
         return number;
+    }
+
+    /** Handles a request of another API on the first shard, as a part of a client's request. */
+    public void askFirstShard(RequestContext context, Api api, WireMessage request, Consumer<WireMessage> then) {
+        RequestHeader header =
+                context.header().toBuilder().requestApiKey(api.id()).requestApiVersion(api.highestVersion()).build();
+        ForwardedRequest.Sender sender = new ForwardedRequest.Sender() {
+            @Override
+            public void onResponse(@Nullable WireMessage response) {
+                then.accept(requireNonNull(response));
+            }
+
+            @Override
+            public void onDisconnect(CloseReason why) {
+                context.disconnect(why);
+            }
+        };
+        context.hold(ResponseMemory.of(request, api.highestVersion(), Long.MAX_VALUE));
+        if (self() == ApiRouting.FIRST_SHARD) {
+            ForwardedRequest source = ForwardedRequest.of(context, context.client(), sender);
+            context.whenAbandoned(source::abandon);
+            own.serve(source, header, request);
+        } else {
+            long number = register(context, sender);
+            context.whenAbandoned(() -> abandon(ApiRouting.FIRST_SHARD, number));
+            mailbox.send(ApiRouting.FIRST_SHARD,
+                    new RequestMessage.Part(number, context.client(), header, request, List.of()));
+        }
     }
 
     /** Cancels a request, because the client has disconnected. */

@@ -24,7 +24,7 @@ public final class DataDirectory {
 
     /** The features with the levels that Seedlog supports. Without them, Kafka would finalize higher levels. */
     public static final List<String> SUPPORTED_FEATURES = List.of("--feature",
-            "share.version=0", "--feature", "streams.version=0");
+            "share.version=0");
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
 
     private final Path folder;

@@ -71,9 +71,7 @@ class WeOpenKafkasDirectoryTest {
         var before = directory.contents();
         try (ForkedJvm seedlog = directory.runSeedlog()) {
             assertEquals(2, seedlog.awaitStatus(), seedlog.output());
-            for (String feature : List.of("share.version=1", "streams.version=1")) {
-                assertTrue(seedlog.output().contains(feature), feature + " in: " + seedlog.output());
-            }
+            assertTrue(seedlog.output().contains("share.version=1"), seedlog.output());
         }
         assertEquals(before, directory.contents());
     }
@@ -85,8 +83,7 @@ class WeOpenKafkasDirectoryTest {
         try (ForkedJvm kafka = directory.startKafka()) {
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", directory.bootstrap()))) {
                 FeatureUpdate disable = new FeatureUpdate((short) 0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
-                admin.updateFeatures(Map.of("share.version", disable, "streams.version",
-                        disable), new UpdateFeaturesOptions()).all().get();
+                admin.updateFeatures(Map.of("share.version", disable), new UpdateFeaturesOptions()).all().get();
             }
             kafka.terminate();
         }

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 /** A node serves every stable version of every API, except those that this test lists. */
 class ServedApisTest {
 
-    /** The APIs of the new group protocols (KIP-932, KIP-1071). */
+    /** The APIs of share groups (KIP-932). */
     private static final Set<Api> MISSING = EnumSet.of(
             Api.SHARE_GROUP_HEARTBEAT, Api.SHARE_GROUP_DESCRIBE, Api.SHARE_FETCH, Api.SHARE_ACKNOWLEDGE,
             Api.INITIALIZE_SHARE_GROUP_STATE, Api.READ_SHARE_GROUP_STATE, Api.WRITE_SHARE_GROUP_STATE,
-            Api.DELETE_SHARE_GROUP_STATE, Api.READ_SHARE_GROUP_STATE_SUMMARY, Api.STREAMS_GROUP_HEARTBEAT,
-            Api.STREAMS_GROUP_DESCRIBE, Api.DESCRIBE_SHARE_GROUP_OFFSETS, Api.ALTER_SHARE_GROUP_OFFSETS,
+            Api.DELETE_SHARE_GROUP_STATE, Api.READ_SHARE_GROUP_STATE_SUMMARY,
+            Api.DESCRIBE_SHARE_GROUP_OFFSETS, Api.ALTER_SHARE_GROUP_OFFSETS,
             Api.DELETE_SHARE_GROUP_OFFSETS);
     /** The APIs that only brokers serve, although their definitions name controllers, too. */
     private static final Set<Api> MISSING_ON_CONTROLLERS =

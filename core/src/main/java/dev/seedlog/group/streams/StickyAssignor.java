@@ -1,0 +1,186 @@
+package dev.seedlog.group.streams;
+
+import dev.seedlog.group.modern.Assignment;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Assigns the tasks of a streams group. The numbers of active tasks of any two members differ by at most one. Within
+ * that, a task stays with its member, or else goes to a process that has its state. The standby tasks of a stateful task
+ * are in other processes than the active one and each other, as far as there are processes.
+ */
+final class StickyAssignor {
+
+    static final String NAME = "sticky";
+
+    /** The tasks of a subtopology. Only stateful ones have standby tasks. */
+    record Subtopology(String id, int tasks, boolean isStateful) {
+    }
+
+    /** A member with its last target, which may have tasks that no longer exist. */
+    record Member(String processId, Assignment<TaskKey> target) {
+    }
+
+    private final List<Task> tasks = new ArrayList<>();
+    private final List<Slot> slots = new ArrayList<>();
+    private final Map<String, Process> processes = new TreeMap<>();
+    /** The number of active tasks that each member gets, and the number of members that can still get one more. */
+    private final int quota;
+    private int extras;
+
+    /** A task during the assignment. Its first holder has it as an active task. */
+    private static final class Task {
+        private final Subtopology subtopology;
+        private final int partition;
+        /** The members that had it, the one with the active task first. */
+        private final List<Slot> previous = new ArrayList<>(1);
+        private final List<Process> holders = new ArrayList<>(1);
+        private boolean wasActive;
+
+        private Task(Subtopology subtopology, int partition) {
+            this.subtopology = subtopology;
+            this.partition = partition;
+        }
+    }
+
+    /** A member during the assignment. {@code rank} is its position among the members of its process. */
+    private static final class Slot {
+        private final Process process;
+        private final int rank;
+        private final Assignment.Builder<TaskKey> target = Assignment.builder(0);
+        private int load;
+
+        private Slot(Process process) {
+            this.process = process;
+            this.rank = process.members.size();
+        }
+    }
+
+    /** An instance of the application during the assignment. */
+    private static final class Process {
+        private final int index;
+        private final List<Slot> members = new ArrayList<>();
+        private int load;
+
+        private Process(int index) {
+            this.index = index;
+        }
+
+        private Slot leastLoaded() {
+            return Collections.min(members, Comparator.comparingInt(slot -> slot.load));
+        }
+    }
+
+    private StickyAssignor(List<Subtopology> subtopologies, List<Member> members) {
+        Map<String, List<Task>> byId = new TreeMap<>();
+        for (Subtopology subtopology : subtopologies) {
+            List<Task> own = IntStream.range(0, subtopology.tasks).mapToObj(i -> new Task(subtopology, i)).toList();
+            byId.put(subtopology.id, own);
+            tasks.addAll(own);
+        }
+        for (Member member : members) {
+            Process process = processes.computeIfAbsent(member.processId, id -> new Process(processes.size()));
+            Slot slot = new Slot(process);
+            process.members.add(slot);
+            slots.add(slot);
+            remember(slot, member.target, byId);
+        }
+        quota = tasks.size() / members.size();
+        extras = tasks.size() % members.size();
+    }
+
+    /**
+     * Computes the targets of a group with members.
+     *
+     * @param standbys the number of standby tasks for each stateful task
+     * @return the target of each member, in their order
+     */
+    static List<Assignment<TaskKey>> assign(List<Subtopology> subtopologies, List<Member> members, int standbys) {
+        StickyAssignor assignor = new StickyAssignor(subtopologies, members);
+        assignor.assignActive();
+        assignor.assignStandby(Math.min(standbys, assignor.processes.size() - 1));
+        return assignor.slots.stream().map(slot -> slot.target.build()).toList();
+    }
+
+    private static void remember(Slot slot, Assignment<TaskKey> target, Map<String, List<Task>> byId) {
+        for (int i = 0; i < target.size(); i++) {
+            List<Task> ofSubtopology = byId.getOrDefault(target.topic(i).subtopology(), List.of());
+            if (target.partition(i) >= 0 && target.partition(i) < ofSubtopology.size()) {
+                Task task = ofSubtopology.get(target.partition(i));
+                boolean isActive = target.topic(i).role() == TaskKey.Role.ACTIVE;
+                task.previous.add(isActive ? 0 : task.previous.size(), slot);
+                task.wasActive |= isActive;
+            }
+        }
+    }
+
+    private void assignActive() {
+        // A member that must give up tasks keeps some of each subtopology, because low partitions come first.
+        List<Task> byPartition = tasks.stream().sorted(Comparator.comparingInt(task -> task.partition)).toList();
+        byPartition.stream().filter(task -> task.wasActive).forEach(task -> tryActive(task, task.previous.get(0)));
+        for (Task task : byPartition) {
+            task.previous.forEach(slot -> tryActive(task, slot));
+        }
+        for (Task task : byPartition) {
+            task.previous.stream().filter(slot -> task.holders.isEmpty())
+                    .forEach(slot -> tryActive(task, slot.process.leastLoaded()));
+        }
+        PriorityQueue<Slot> queue = new PriorityQueue<>(Comparator.<Slot>comparingInt(slot -> slot.load)
+                .thenComparingInt(slot -> slot.rank).thenComparingInt(slot -> slot.process.index));
+        queue.addAll(slots);
+        for (Task task : tasks) {
+            if (task.holders.isEmpty()) {
+                Slot slot = queue.remove();
+                add(task, slot, TaskKey.Role.ACTIVE);
+                queue.add(slot);
+            }
+        }
+    }
+
+    private void tryActive(Task task, Slot slot) {
+        if (task.holders.isEmpty() && (slot.load < quota || slot.load == quota && extras > 0)) {
+            extras -= slot.load == quota ? 1 : 0;
+            add(task, slot, TaskKey.Role.ACTIVE);
+        }
+    }
+
+    private void assignStandby(int standbys) {
+        List<Task> stateful = tasks.stream().filter(task -> task.subtopology.isStateful).toList();
+        long all = tasks.size() + (long) standbys * stateful.size();
+        long maxLoad = (all + slots.size() - 1) / slots.size();
+        for (Task task : stateful) {
+            for (Slot slot : task.previous) {
+                if (task.holders.size() <= standbys && slot.load < maxLoad && !task.holders.contains(slot.process)) {
+                    add(task, slot, TaskKey.Role.STANDBY);
+                }
+            }
+        }
+        TreeSet<Process> byLoad = new TreeSet<>(
+                Comparator.<Process>comparingDouble(process -> (double) process.load / process.members.size())
+                        .thenComparingInt(process -> process.index));
+        byLoad.addAll(processes.values());
+        for (Task task : stateful) {
+            while (task.holders.size() <= standbys) {
+                Process process =
+                        byLoad.stream().filter(each -> !task.holders.contains(each)).findFirst().orElseThrow();
+                byLoad.remove(process);
+                add(task, process.leastLoaded(), TaskKey.Role.STANDBY);
+                byLoad.add(process);
+            }
+        }
+    }
+
+    private static void add(Task task, Slot slot, TaskKey.Role role) {
+        slot.target.add(new TaskKey(role, task.subtopology.id), task.partition);
+        slot.load++;
+        slot.process.load++;
+        task.holders.add(slot.process);
+    }
+}

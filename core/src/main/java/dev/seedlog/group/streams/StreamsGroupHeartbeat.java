@@ -1,0 +1,120 @@
+package dev.seedlog.group.streams;
+
+import dev.seedlog.group.ClientIdentity;
+import dev.seedlog.group.GroupContext;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.modern.Assignment;
+import dev.seedlog.group.modern.CurrentAssignment;
+import dev.seedlog.group.modern.HeartbeatRules;
+import dev.seedlog.group.modern.ModernMember;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides on StreamsGroupHeartbeat requests. One request updates its member, applies the topology to the topics,
+ * computes the group's target if that is due, and moves the member one step towards its target.
+ */
+final class StreamsGroupHeartbeat {
+
+    private final GroupContext context;
+    private final StreamsGroupConfig config;
+
+    StreamsGroupHeartbeat(GroupContext context, StreamsGroupConfig config) {
+        this.context = context;
+        this.config = config;
+    }
+
+    Decision<GroupRecord, StreamsHeartbeatResult> decide(StreamsGroupHeartbeatRequest request, ClientIdentity client,
+            DecisionPoint at) {
+        StreamsRequests.validate(request);
+        DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
+        if (request.memberEpoch() < CurrentAssignment.JOIN_EPOCH) {
+            return decision.splittable(leave(request, decision));
+        }
+        String memberId = request.memberId();
+        StreamsDraft draft;
+        ModernMember<TaskKey, StreamsMetadata> before;
+        if (request.topology() != null) {
+            draft = StreamsDraft.toJoin(context, config, request.groupId(), decision);
+            draft.join(StreamsRequests.topology(request.topology()));
+            before = draft.admit(memberId, request.instanceId(), false);
+        } else {
+            draft = StreamsDraft.of(context, config, request.groupId(), decision);
+            before = draft.group().requireMember(memberId, request.instanceId());
+        }
+        CurrentAssignment<TaskKey> current = before == null ? CurrentAssignment.none() : before.current();
+        Assignment<TaskKey> claimed = StreamsRequests.claimed(request, current);
+        HeartbeatRules.requireUnfenced(current, request.memberEpoch(), claimed);
+        draft.update(before, memberId,
+                StreamsRequests.merge(before == null ? StreamsMetadata.NONE : before.metadata(), request, client));
+        ConfiguredTopology configured = draft.refreshTarget();
+        ModernMember<TaskKey, StreamsMetadata> member = draft.reconcile(memberId, request.memberEpoch(), claimed);
+        if (request.shutdownApplication()) {
+            draft.group().requestShutdown(memberId);
+        }
+        draft.renewSession(member);
+        draft.finish();
+        var response = response(request, draft.group(), member).status(status(draft.group(), member, configured, at));
+        // A client lists its tasks again after an error. If they differ from its assignment, it has missed a response.
+        Assignment<TaskKey> assigned = member.current().assigned();
+        if (request.memberEpoch() == CurrentAssignment.JOIN_EPOCH || !assigned.equals(current.assigned())
+                || claimed != null && !claimed.equals(assigned.atEpoch(0))) {
+            response.activeTasks(tasks(assigned, TaskKey.Role.ACTIVE))
+                    .standbyTasks(tasks(assigned, TaskKey.Role.STANDBY))
+                    .warmupTasks(tasks(assigned, TaskKey.Role.WARMUP));
+        }
+        return decision.splittable(new StreamsHeartbeatResult(response.build(), configured.missing()));
+    }
+
+    private StreamsHeartbeatResult leave(StreamsGroupHeartbeatRequest request, DecisionBuilder<GroupRecord> decision) {
+        StreamsDraft draft = StreamsDraft.of(context, config, request.groupId(), decision);
+        if (request.shutdownApplication()) {
+            draft.group().requestShutdown(request.memberId());
+        }
+        draft.leave(request.memberId(), request.instanceId(), request.memberEpoch());
+        draft.finish();
+        return new StreamsHeartbeatResult(StreamsGroupHeartbeatResponse.builder().memberId(request.memberId())
+                .memberEpoch(request.memberEpoch()).status(List.of()).build(), List.of());
+    }
+
+    private StreamsGroupHeartbeatResponse.Builder response(StreamsGroupHeartbeatRequest request, StreamsGroup group,
+            ModernMember<TaskKey, StreamsMetadata> member) {
+        return StreamsGroupHeartbeatResponse.builder().memberId(member.id()).memberEpoch(member.current().epoch())
+                .heartbeatIntervalMs(config.heartbeatIntervalMs(group.id()))
+                .endpointInformationEpoch(group.endpointsEpoch())
+                .partitionsByUserEndpoint(request.endpointInformationEpoch() == group.endpointsEpoch() ? null
+                        : Endpoints.of(group, context.env().topics().topics()));
+    }
+
+    private static List<StreamsGroupHeartbeatResponse.Status> status(StreamsGroup group,
+            ModernMember<TaskKey, StreamsMetadata> member, ConfiguredTopology configured, DecisionPoint at) {
+        List<StreamsGroupHeartbeatResponse.Status> status = new ArrayList<>(0);
+        if (member.metadata().topologyEpoch() < configured.topology().epoch()) {
+            status.add(
+                    StreamsStatus.STALE_TOPOLOGY.with("The member's topology epoch " + member.metadata().topologyEpoch()
+                            + " is behind the group's topology epoch " + configured.topology().epoch() + "."));
+        }
+        if (group.isTargetStale()) {
+            status.add(StreamsStatus.ASSIGNMENT_DELAYED.with("Assignment delayed due to the configured "
+                    + (group.isDelayed(at.nowNanos()) ? "initial rebalance delay." : "assignment interval.")));
+        }
+        if (configured.status() != null) {
+            status.add(configured.status());
+        }
+        if (group.shutdownRequester() != null) {
+            status.add(StreamsStatus.SHUTDOWN_APPLICATION.with("Member " + group.shutdownRequester()
+                    + " has failed, and has asked the whole application to shut down."));
+        }
+        return status;
+    }
+
+    private static List<StreamsGroupHeartbeatResponse.TaskIds> tasks(Assignment<TaskKey> tasks, TaskKey.Role role) {
+        return TaskKey.map(tasks, role, (id, partitions, epochs) -> StreamsGroupHeartbeatResponse.TaskIds.builder()
+                .subtopologyId(id).partitions(partitions).build());
+    }
+}

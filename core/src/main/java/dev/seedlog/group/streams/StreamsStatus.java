@@ -1,0 +1,21 @@
+package dev.seedlog.group.streams;
+
+import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
+
+/** The conditions that a heartbeat's response reports. The position in this enum is the code. */
+enum StreamsStatus {
+    STALE_TOPOLOGY,
+    MISSING_SOURCE_TOPICS,
+    INCORRECTLY_PARTITIONED_TOPICS,
+    MISSING_INTERNAL_TOPICS,
+    SHUTDOWN_APPLICATION,
+    ASSIGNMENT_DELAYED;
+
+    /** A detail must fit into a string of the protocol, and may quote a client's names. */
+    private static final int MAX_DETAIL_LENGTH = 4_096;
+
+    StreamsGroupHeartbeatResponse.Status with(String detail) {
+        return StreamsGroupHeartbeatResponse.Status.builder().statusCode((byte) ordinal())
+                .statusDetail(detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH))).build();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.seedlog.group.streams;
+
+import dev.seedlog.group.modern.Assignment;
+import java.util.List;
+import java.util.Locale;
+
+/** The tasks of one subtopology in one role. It takes the place of the topic in an {@link Assignment}. */
+record TaskKey(Role role, String subtopology) implements Comparable<TaskKey> {
+
+    /** The ways in which a member has a task. */
+    enum Role {
+        /** The member processes the task's records. */
+        ACTIVE,
+        /** The member keeps a copy of the task's state. */
+        STANDBY,
+        /** The member restores the state to take the task over. Only a later Kafka assigns this role. */
+        WARMUP
+    }
+
+    /** One result for each subtopology with tasks in a role. */
+    static <T> List<T> map(Assignment<TaskKey> tasks, Role role, Assignment.TopicMapper<String, T> mapper) {
+        return tasks.filter((key, partition) -> key.role == role)
+                .mapTopics((key, partitions, epochs) -> mapper.map(key.subtopology, partitions, epochs));
+    }
+
+    @Override
+    public int compareTo(TaskKey other) {
+        return role != other.role ? role.compareTo(other.role) : subtopology.compareTo(other.subtopology);
+    }
+
+    @Override
+    public String toString() {
+        return role == Role.ACTIVE ? subtopology : role.name().toLowerCase(Locale.ROOT) + ":" + subtopology;
+    }
+}

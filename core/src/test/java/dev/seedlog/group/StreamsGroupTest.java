@@ -1,0 +1,302 @@
+package dev.seedlog.group;
+
+import static dev.seedlog.group.StreamsThread.COUNTING;
+import static dev.seedlog.group.StreamsThread.internal;
+import static dev.seedlog.group.StreamsThread.stabilize;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest.CopartitionGroup;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest.Subtopology;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The members of a streams group bring a topology, and get its tasks (KIP-1071). */
+class StreamsGroupTest {
+
+    private static final int STALE_TOPOLOGY = 0;
+    private static final int MISSING_SOURCE_TOPICS = 1;
+    private static final int INCORRECTLY_PARTITIONED_TOPICS = 2;
+    private static final int MISSING_INTERNAL_TOPICS = 3;
+    private static final int SHUTDOWN_APPLICATION = 4;
+    private static final int ASSIGNMENT_DELAYED = 5;
+
+    private final GroupStory story = new GroupStory();
+    private final StreamsThread a = new StreamsThread(story, "a", "one");
+    private final StreamsThread b = new StreamsThread(story, "b", "two");
+
+    @BeforeEach
+    void createTopics() {
+        story.metadata.topic("orders", 2);
+        story.metadata.topic("counts", 2);
+        story.metadata.set("group.streams.initial.rebalance.delay.ms", 0);
+    }
+
+    private static Subtopology.Builder reading(String id, String... topics) {
+        return Subtopology.builder().subtopologyId(id).sourceTopics(List.of(topics));
+    }
+
+    @Test
+    void anEmptyGroupWaitsForMoreMembers() {
+        story.metadata.set("group.streams.initial.rebalance.delay.ms", 2_000);
+        assertEquals(List.of(ASSIGNMENT_DELAYED), a.heartbeat().status());
+        story.pass(1_900);
+        assertEquals(List.of(), b.heartbeat().active());
+        story.pass(100);
+        assertEquals(List.of("0_0"), a.heartbeat().active());
+        assertEquals(List.of("0_1"), b.heartbeat().active());
+
+        a.leave();
+        b.leave();
+        story.metadata.setForGroup("streams.initial.rebalance.delay.ms", 0);
+        assertEquals(2, a.heartbeat().active().size());
+    }
+
+    @Test
+    void tasksWaitForSourcesAndInternalTopics() {
+        story.metadata.delete("orders");
+        story.metadata.delete("counts");
+        assertEquals(List.of(MISSING_SOURCE_TOPICS), a.heartbeat().status());
+        assertEquals("NotReady", story.streamsGroup().groupState());
+
+        story.metadata.topic("orders", 3);
+        assertEquals(List.of(MISSING_INTERNAL_TOPICS), a.heartbeat().status());
+        assertEquals(List.of("counts:3"), a.missingTopics());
+
+        story.metadata.topic("counts", 3);
+        assertEquals(List.of("0_0", "0_1", "0_2"), a.heartbeat().active());
+        assertEquals(List.of(), a.status());
+
+        story.metadata.topic("orders", 4);
+        assertEquals(List.of(INCORRECTLY_PARTITIONED_TOPICS), a.heartbeat().status());
+        assertEquals(List.of(), a.revoke().active());
+    }
+
+    @Test
+    void repartitionTopicsTakeTheCountsOfTheirWritersAndOfTheirJoins() {
+        story.metadata.topic("users", 5);
+        CopartitionGroup join = CopartitionGroup.builder().sourceTopics(List.of((short) 0))
+                .repartitionSourceTopics(List.of((short) 0)).build();
+        a.topology(0,
+                reading("0").repartitionSourceTopics(List.of(internal("second", 0)))
+                        .stateChangelogTopics(List.of(internal("store", 0))).build(),
+                reading("1").repartitionSourceTopics(List.of(internal("first", 7)))
+                        .repartitionSinkTopics(List.of("second")).build(),
+                reading("2", "orders").repartitionSinkTopics(List.of("first", "joined")).build(),
+                reading("3", "users").repartitionSourceTopics(List.of(internal("joined", 0)))
+                        .copartitionGroups(List.of(join)).build());
+        assertEquals(List.of("first:7", "joined:5", "second:7", "store:7"), a.heartbeat().missingTopics());
+    }
+
+    @Test
+    void joinedSourcesNeedEqualCounts() {
+        story.metadata.topic("users", 5);
+        a.topology(0, reading("0", "orders", "users").copartitionGroups(
+                List.of(CopartitionGroup.builder().sourceTopics(List.of((short) 0, (short) 1)).build())).build());
+        assertEquals(List.of(INCORRECTLY_PARTITIONED_TOPICS), a.heartbeat().status());
+    }
+
+    @Test
+    void invalidTopologiesCreateNoGroup() {
+        List<List<Subtopology>> invalid = List.of(List.of(COUNTING, COUNTING), List.of(reading("0").build()),
+                List.of(COUNTING, reading("1", "orders").build()),
+                List.of(reading("0", "orders").stateChangelogTopics(List.of(internal("counts", 2))).build()),
+                List.of(reading("0").repartitionSourceTopics(List.of(internal("loop", 0)))
+                        .repartitionSinkTopics(List.of("loop")).build()),
+                List.of(reading("0", "orders").copartitionGroups(
+                        List.of(CopartitionGroup.builder().sourceTopics(List.of((short) 1)).build())).build()),
+                List.of(reading("0").sourceTopics(Collections.nCopies(1_000_000, "orders")).build()));
+        for (List<Subtopology> topology : invalid) {
+            assertEquals(ErrorCode.STREAMS_INVALID_TOPOLOGY,
+                    a.topology(0, topology.toArray(Subtopology[]::new)).tryHeartbeat());
+        }
+        assertEquals(ErrorCode.INVALID_REQUEST,
+                a.topology(0, reading("0").sourceTopicRegex(List.of(".*")).build()).tryHeartbeat());
+        assertEquals(List.of(), story.log.records());
+    }
+
+    @Test
+    void onlyAnEmptyGroupTakesAnotherTopology() {
+        Subtopology stateless = reading("0", "orders").build();
+        a.topology(1, COUNTING).heartbeat();
+        assertEquals(ErrorCode.INVALID_REQUEST, b.topology(1, stateless).tryHeartbeat());
+        assertTrue(b.topology(0, stateless).heartbeat().status().contains(STALE_TOPOLOGY));
+
+        a.leave();
+        b.leave();
+        assertEquals(List.of(), b.heartbeat().status());
+        assertEquals(List.of(), story.streamsGroup().topology().subtopologies().get(0).stateChangelogTopics());
+    }
+
+    @Test
+    void anActiveTaskMovesOnlyAfterItsRevocationAndFencesOlderCommits() {
+        a.heartbeat();
+        story.pass(ModernConsumer.INTERVAL_MS);
+        b.heartbeat();
+        a.heartbeat();
+        assertEquals(List.of(), b.heartbeat().active());
+        assertEquals(ErrorCode.NONE, a.commitInTransaction(1, 2));
+
+        a.revoke().heartbeat();
+        assertEquals(List.of("0_1"), b.heartbeat().active());
+        story.failOver();
+        assertEquals(ErrorCode.NONE, a.commitInTransaction(0, 2));
+        assertEquals(ErrorCode.ILLEGAL_GENERATION, a.commitInTransaction(1, 2));
+        assertEquals(3, a.heartbeat().epoch());
+    }
+
+    @Test
+    void aMemberGetsAnAssignmentWhoseResponseWasLost() {
+        stabilize(story, a, b);
+        b.leave();
+        a.send();
+        assertEquals(List.of("0_0", "0_1"), a.heartbeat().active());
+        assertNull(a.heartbeat().response().activeTasks());
+    }
+
+    @Test
+    void standbyTasksFollowTheSettingWithinItsLimit() {
+        StreamsThread c = new StreamsThread(story, "c", "three");
+        story.metadata.set("group.streams.num.standby.replicas", 1);
+        stabilize(story, a, b, c);
+        assertEquals(2, a.standby().size() + b.standby().size() + c.standby().size());
+
+        story.metadata.setForGroup("streams.num.standby.replicas", 2);
+        stabilize(story, a, b, c);
+        assertEquals(List.of("0_0", "0_1"), c.standby());
+
+        story.metadata.set("group.streams.max.standby.replicas", 0);
+        stabilize(story, a, b, c);
+        assertEquals(List.of(), c.standby());
+    }
+
+    @Test
+    void theMembersLearnTheEndpointsOfAllInstancesWhenTheyChange() {
+        StreamsThread sibling = new StreamsThread(story, "sibling", "one");
+        var endpoint = StreamsGroupHeartbeatRequest.Endpoint.builder().host("one").port(80).build();
+        stabilize(story, a.with(next -> next.userEndpoint(endpoint)),
+                sibling.with(next -> next.userEndpoint(endpoint)));
+        story.failOver();
+        assertNull(a.heartbeat().response().partitionsByUserEndpoint());
+
+        var entries = b.heartbeat().response().partitionsByUserEndpoint();
+        assertEquals(1, entries.size());
+        assertEquals(List.of(0, 1), entries.get(0).activePartitions().get(0).partitions());
+    }
+
+    @Test
+    void aShutdownReachesAllMembersAndEndsWithTheLast() {
+        stabilize(story, a, b);
+        a.with(next -> next.shutdownApplication(true)).leave();
+        assertEquals(List.of(SHUTDOWN_APPLICATION), b.heartbeat().status());
+        b.leave();
+        assertEquals(List.of(), b.heartbeat().status());
+    }
+
+    @Test
+    void aFullGroupRejectsNewMembers() {
+        story.metadata.set("group.streams.max.size", 1);
+        a.heartbeat();
+        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, b.tryHeartbeat());
+    }
+
+    @Test
+    void theTimesHaveTheirOwnSettingsAndLimits() {
+        Map<String, Integer> settings = Map.of("group.streams.min.heartbeat.interval.ms", 6_000,
+                "group.streams.heartbeat.interval.ms", 7_000, "group.streams.max.heartbeat.interval.ms", 8_000,
+                "group.streams.min.session.timeout.ms", 10_000, "group.streams.session.timeout.ms", 11_000,
+                "group.streams.max.session.timeout.ms", 12_000, "group.streams.min.assignment.interval.ms", 2_000,
+                "group.streams.assignment.interval.ms", 3_000, "group.streams.max.assignment.interval.ms", 4_000);
+        settings.forEach(story.metadata::set);
+        expectTimes(7_000, 11_000, 3_000);
+        List<String> own = List.of("streams.heartbeat.interval.ms", "streams.session.timeout.ms",
+                "streams.assignment.interval.ms");
+        own.forEach(key -> story.metadata.setForGroup(key, 1));
+        expectTimes(6_000, 10_000, 2_000);
+        own.forEach(key -> story.metadata.setForGroup(key, 100_000));
+        expectTimes(8_000, 12_000, 4_000);
+    }
+
+    private void expectTimes(int heartbeatMs, int sessionMs, int assignmentMs) {
+        assertEquals(heartbeatMs, a.heartbeat().response().heartbeatIntervalMs());
+        story.pass(assignmentMs - 100);
+        assertEquals(List.of(ASSIGNMENT_DELAYED), b.heartbeat().status());
+        story.pass(100);
+        assertEquals(List.of(), b.heartbeat().status());
+        story.pass(sessionMs - 100);
+        assertEquals(1, story.streamsGroup().members().size());
+        story.pass(100);
+        assertEquals("Empty", story.streamsGroup().groupState());
+        a.leave();
+        b.leave();
+    }
+
+    @Test
+    void aGroupIdBelongsToOneType() {
+        ModernConsumer consumer = new ModernConsumer(story, "consumer");
+        consumer.commit(0, -1);
+        a.heartbeat();
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, consumer.tryHeartbeat());
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, Participant.rejectionOf(story.participant("old").join()));
+        assertEquals(42, story.committed("orders"));
+
+        a.leave();
+        assertEquals(0, story.delete(GroupStory.GROUP));
+        story.failOver();
+        assertEquals(0, story.sizeBytes());
+        consumer.heartbeat();
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, a.tryHeartbeat());
+    }
+
+    @Property(tries = 100)
+    void aTaskIsActiveOnceAndOpenOnceInEachProcess(@ForAll long seed) {
+        Random random = new Random(seed);
+        GroupStory world = new GroupStory();
+        world.metadata.topic("orders", 5);
+        world.metadata.topic("counts", 5);
+        world.metadata.set("group.streams.num.standby.replicas", 1);
+        List<StreamsThread> all = IntStream.range(0, 5).mapToObj(i -> new StreamsThread(world, "m" + i, "p" + i / 2))
+                .toList();
+        all.get(0).heartbeat();
+        for (int step = 0; step < 150; step++) {
+            StreamsThread member = all.get(random.nextInt(all.size()));
+            switch (random.nextInt(12)) {
+                case 0 -> member.leave();
+                case 1 -> {
+                    var before = world.streamsGroup();
+                    world.failOver();
+                    assertEquals(before, world.streamsGroup());
+                }
+                case 2 -> member.send();
+                case 3, 4 -> member.revoke();
+                case 5 -> world.pass(700);
+                default -> member.heartbeat();
+            }
+            assertDistinct(all.stream().flatMap(each -> each.active().stream()));
+            for (int first = 0; first < all.size(); first += 2) {
+                assertDistinct(all.stream().skip(first).limit(2)
+                        .flatMap(each -> Stream.concat(each.active().stream(), each.standby().stream())));
+            }
+        }
+        stabilize(world, all.toArray(StreamsThread[]::new));
+        all.forEach(member -> assertEquals(1, member.revoke().active().size()));
+        assertEquals(5, all.stream().mapToInt(member -> member.standby().size()).sum());
+    }
+
+    private static void assertDistinct(Stream<String> tasks) {
+        List<String> all = tasks.toList();
+        assertEquals(new TreeSet<>(all).size(), all.size(), all::toString);
+    }
+}
