@@ -84,7 +84,7 @@ final class ChainOptimizer {
 
     /** Returns a member of a cycle that lowers the cost, or the last member of such a chain, or none. */
     private int search() {
-        Ownership.ByOwner byOwner = ownership.byOwner();
+        Ownership.ByOwner byOwner = ownership.byOwner(member -> true);
         Arrays.setAll(costs, member -> -LOAD_COST * (ownership.load(member) - 1));
         Arrays.fill(received, GroupIndex.NONE);
         Arrays.fill(topicCosts, Long.MAX_VALUE);

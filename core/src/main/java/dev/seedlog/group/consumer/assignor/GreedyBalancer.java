@@ -11,7 +11,7 @@ import org.agrona.collections.IntArrayList;
  */
 final class GreedyBalancer {
     /** How many movable partitions a donor considers before it accepts a receiver that is not ideal. */
-    private static final int MAX_CANDIDATES = 8;
+    private static final int MAX_CANDIDATES = 4;
     /** The golden ratio times 2^32. Its multiples scatter evenly, so that a donor gives from all of its topics. */
     private static final int SCATTER = 0x9E3779B9;
 
@@ -79,7 +79,7 @@ final class GreedyBalancer {
         Pass(LeastLoaded receivers, WorkBudget budget) {
             this.receivers = receivers;
             this.budget = budget;
-            Ownership.ByOwner byOwner = ownership.byOwner();
+            Ownership.ByOwner byOwner = ownership.byOwner(member -> true);
             candidates = byOwner.partitions();
             starts = byOwner.starts();
             ends = Arrays.copyOfRange(starts, 1, starts.length);

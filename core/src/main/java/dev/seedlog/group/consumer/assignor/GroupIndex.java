@@ -91,6 +91,10 @@ final class GroupIndex {
         return spec.topics().get(topic);
     }
 
+    TopicTable topicTable() {
+        return new TopicTable(spec.topics());
+    }
+
     List<Cohort> cohorts() {
         return cohorts;
     }

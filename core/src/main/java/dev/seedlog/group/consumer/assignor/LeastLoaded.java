@@ -1,5 +1,6 @@
 package dev.seedlog.group.consumer.assignor;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,7 @@ final class LeastLoaded {
     private final GroupIndex group;
     private final Ownership ownership;
     private final WorkBudget budget;
+    private final int[][] membersByCohort;
     /** For each cohort, a load that none of its members is below. */
     private final int[] levels;
     /** For each cohort, the index of its first member that may still be at the level. */
@@ -19,7 +21,9 @@ final class LeastLoaded {
         this.group = group;
         this.ownership = ownership;
         this.budget = budget;
-        levels = new int[group.cohorts().size()];
+        membersByCohort = group.cohorts().stream().map(Cohort::members).toArray(int[][]::new);
+        levels = new int[membersByCohort.length];
+        Arrays.setAll(levels, cohort -> IntStream.of(membersByCohort[cohort]).map(ownership::load).min().orElseThrow());
         cursors = new int[levels.length];
         cohortsByTopic = new LazyHeap[group.topicCount()];
         allCohorts = heapOf(IntStream.range(0, levels.length).toArray());
@@ -51,7 +55,7 @@ final class LeastLoaded {
 
     /** The cursor only passes a member for a partition that it owns, so all calls together take linear time. */
     private int inCohort(int cohort) {
-        int[] members = group.cohorts().get(cohort).members();
+        int[] members = membersByCohort[cohort];
         int cursor = cursors[cohort];
         while (ownership.load(members[cursor]) > levels[cohort]) {
             if (++cursor == members.length) {

@@ -3,9 +3,9 @@ package dev.seedlog.group.consumer.assignor;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.group.modern.Assignment;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.function.IntPredicate;
 
 /** The owner of each partition while an assignor works. At first, each member owns the valid part of its target. */
 final class Ownership {
@@ -15,9 +15,11 @@ final class Ownership {
     private final int[] loads;
     /** For each member, how many partitions it owns that it owned at first. */
     private final int[] keptCounts;
+    /** The size of each member's last target. */
+    private final int[] lastSizes;
 
     /**
-     * All owned partitions, sorted by owner and number.
+     * Partitions, sorted by owner and number.
      *
      * @param starts the index of each member's first partition, and then the number of all
      */
@@ -28,34 +30,40 @@ final class Ownership {
         this.group = group;
         previousOwners = GroupIndex.noneFor(group.partitionCount());
         loads = new int[group.memberCount()];
-        Map<Uuid, Integer> subscribed = new LinkedHashMap<>();
-        for (Cohort cohort : group.cohorts()) {
-            subscribed.clear();
-            for (int topic : cohort.topics()) {
-                subscribed.put(group.topic(topic).id(), topic);
+        TopicTable topics = group.topicTable();
+        int[] lastCohortOfTopic = GroupIndex.noneFor(group.topicCount());
+        for (int cohort = 0; cohort < group.cohorts().size(); cohort++) {
+            for (int topic : group.cohorts().get(cohort).topics()) {
+                lastCohortOfTopic[topic] = cohort;
             }
-            for (int member : cohort.members()) {
-                claimTarget(member, subscribed);
+            for (int member : group.cohorts().get(cohort).members()) {
+                loads[member] = claimTarget(member, topics, lastCohortOfTopic);
             }
         }
         owners = previousOwners.clone();
         keptCounts = loads.clone();
+        lastSizes = new int[loads.length];
+        Arrays.setAll(lastSizes, member -> group.member(member).target().size());
     }
 
-    /** Of two members that have a partition in their targets, the first keeps it. */
-    private void claimTarget(int member, Map<Uuid, Integer> subscribed) {
+    /** Returns the number of valid partitions. Of two members with a partition in their targets, the first keeps it. */
+    private int claimTarget(int member, TopicTable topics, int[] lastCohortOfTopic) {
         Assignment<Uuid> target = group.member(member).target();
+        int cohort = group.cohortOf(member);
+        int claimed = 0;
         for (int i = 0; i < target.size(); i++) {
-            Integer topic = subscribed.get(target.topic(i));
+            int topic = topics.indexOf(target.topic(i));
             int number = target.partition(i);
-            if (topic != null && number >= 0 && number < group.partitionCount(topic)) {
+            boolean isSubscribed = topic != GroupIndex.NONE && lastCohortOfTopic[topic] == cohort;
+            if (isSubscribed && number >= 0 && number < group.partitionCount(topic)) {
                 int partition = group.firstPartition(topic) + number;
                 if (previousOwners[partition] == GroupIndex.NONE) {
                     previousOwners[partition] = member;
-                    loads[member]++;
+                    claimed++;
                 }
             }
         }
+        return claimed;
     }
 
     /** The owner of a partition, or {@link GroupIndex#NONE}. */
@@ -92,35 +100,39 @@ final class Ownership {
         }
     }
 
-    /** A snapshot. Each partition must have an owner. */
-    ByOwner byOwner() {
+    /** A snapshot in which only the selected members have partitions. Each partition must have an owner. */
+    ByOwner byOwner(IntPredicate selection) {
         int[] starts = new int[loads.length + 1];
-        for (int member = 1; member < loads.length; member++) {
-            starts[member + 1] = starts[member] + loads[member - 1];
+        int[] next = new int[loads.length];
+        for (int member = 0; member < loads.length; member++) {
+            boolean isSelected = selection.test(member);
+            next[member] = isSelected ? starts[member] : GroupIndex.NONE;
+            starts[member + 1] = starts[member] + (isSelected ? loads[member] : 0);
         }
-        // Each entry advances from the start of the member before it to the start of its own member.
-        int[] partitions = new int[owners.length];
+        int[] partitions = new int[starts[loads.length]];
         for (int partition = 0; partition < owners.length; partition++) {
-            partitions[starts[owners[partition] + 1]++] = partition;
+            if (next[owners[partition]] != GroupIndex.NONE) {
+                partitions[next[owners[partition]]++] = partition;
+            }
         }
         return new ByOwner(partitions, starts);
     }
 
     /** The result of {@link Assignor#assign}. Each partition must have an owner. */
     List<Assignment<Uuid>> targets() {
-        ByOwner byOwner = byOwner();
+        ByOwner changed = byOwner(this::hasChanged);
         List<Assignment<Uuid>> targets = new ArrayList<>(loads.length);
         for (int member = 0; member < loads.length; member++) {
             Assignment<Uuid> last = group.member(member).target();
-            if (keptCounts[member] == last.size() && loads[member] == last.size()) {
-                targets.add(last);
-            } else {
-                // A member can also get all of its target back if that overlapped another.
-                Assignment<Uuid> target = target(member, byOwner);
-                targets.add(target.equals(last) ? last : target);
-            }
+            Assignment<Uuid> target = hasChanged(member) ? target(member, changed) : last;
+            // A member whose target overlapped another can get all of it back.
+            targets.add(target.equals(last) ? last : target);
         }
         return targets;
+    }
+
+    private boolean hasChanged(int member) {
+        return keptCounts[member] != lastSizes[member] || loads[member] != lastSizes[member];
     }
 
     private Assignment<Uuid> target(int member, ByOwner byOwner) {

@@ -10,6 +10,7 @@ import dev.seedlog.group.modern.Assignment;
 import dev.seedlog.wire.IntList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,16 @@ class UniformAssignorTest {
         GroupSpec group = Groups.withTargets(Groups.group(topics, 100), assignor.assign(Groups.group(topics, 99)));
         assertBalanced(group, assignor.assign(group));
         assertEquals(500, Groups.cost(group, assignor)[1]);
+    }
+
+    @Test
+    void theBudgetSufficesWhenThousandsJoinFiveMembersWithNestedSubscriptions() {
+        List<Topic> topics = Groups.topics(IntStream.generate(() -> 1_000).limit(100).toArray());
+        int[][] subscriptions = IntStream.range(0, 5_000).mapToObj(i -> IntStream.range(0, 20 + i % 5 * 20).toArray())
+                .toArray(int[][]::new);
+        GroupSpec group = Groups.withTargets(Groups.group(topics, subscriptions),
+                assignor.assign(Groups.group(topics, Arrays.copyOf(subscriptions, 5))));
+        assertBalanced(group, assignor.assign(group));
     }
 
     @Test
@@ -100,9 +111,12 @@ class UniformAssignorTest {
     }
 
     @Test
-    void singleMovesBalanceWhatChainsLeave() {
-        GroupSpec line = line();
-        assertBalanced(line, assignor.assign(line));
+    void singleMovesBalanceWhatRacksAndAnUnfinishedSearchLeave() {
+        List<Topic> topics = Groups.topics(new Random(1).ints(201, 100, 130).toArray());
+        int[][] subscriptions = IntStream.range(0, 600).mapToObj(i -> new int[] {i / 3, i / 3 + 1})
+                .toArray(int[][]::new);
+        GroupSpec group = Groups.withRacks(Groups.group(topics, subscriptions), i -> i % 3 == 0 ? "a" : "b");
+        assertBalanced(group, assignor.assign(group));
     }
 
     /** Each member shares a topic with the next. The first has two topics, so its surplus must pass all others. */
