@@ -71,6 +71,12 @@ public final class DataDirectory {
         return this;
     }
 
+    /** Has consumer and streams groups assign at once, so that their responses do not depend on time. */
+    public DataDirectory withoutGroupDelays() {
+        return set("group.consumer.assignment.interval.ms", "0").set("group.streams.assignment.interval.ms", "0")
+                .set("group.streams.initial.rebalance.delay.ms", "0");
+    }
+
     /** Resets a configuration of the next node to its default. */
     DataDirectory unset(String key) {
         settings.remove(key);

@@ -41,6 +41,7 @@ final class RespondingCluster implements AutoCloseable {
         this.directory = new DataDirectory(folder)
                 .set("log.retention.hours", "200").set("log.roll.hours", "100")
                 .set("log.initial.task.delay.ms", "2000000").set("some.plugin.setting", "x");
+        directory.withoutGroupDelays();
     }
 
     /** Adds a configuration of the node. */

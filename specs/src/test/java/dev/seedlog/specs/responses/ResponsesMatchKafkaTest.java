@@ -29,6 +29,7 @@ class ResponsesMatchKafkaTest {
             Comparison comparison = new Comparison("differences.tsv");
             comparison.askBoth(Request.of("requests.tsv"), kafka, seedlog);
             comparison.askBoth(Request.of("invalid-requests.tsv"), kafka, seedlog);
+            comparison.askBoth(Request.of("group-requests.tsv"), kafka, seedlog);
             assertEquals("", comparison.notListed(), "not in specs/protocol/differences.tsv");
             assertEquals("", comparison.notFound("differences.tsv"),
                     "in specs/protocol/differences.tsv, but no difference any more");
