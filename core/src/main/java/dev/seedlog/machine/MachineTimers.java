@@ -30,10 +30,11 @@ public final class MachineTimers<T> {
         byDeadline.add(timer);
     }
 
-    /** Like {@link #start}, for optional work. Its decision is not repeated if its append fails. */
-    public void attempt(Object key, long deadlineNanos, Consumer<DecisionBuilder<T>> onExpired) {
+    /** Like {@link #start}, for optional work. If its append fails, the decision is repeated only after a backoff. */
+    public void startWithBackoff(Object key, long deadlineNanos, long backoffNanos,
+            Consumer<DecisionBuilder<T>> onExpired) {
         start(key, deadlineNanos, decision -> {
-            cancel(key);
+            startWithBackoff(key, decision.at().nowNanos() + backoffNanos, backoffNanos, onExpired);
             onExpired.accept(decision);
         });
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
+import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import java.util.Collections;
 import java.util.List;
@@ -263,6 +264,20 @@ class ConsumerGroupTest {
         story.pass(INTERVAL_MS);
         assertEquals("", new ModernConsumer(story, "c").subscribe("none").heartbeat().assigned());
         assertEquals(3, b.heartbeat().owned().size());
+    }
+
+    @Test
+    void theNextCoordinatorCompletesATargetOfWhichOnlySomeBatchesSurvived() {
+        a.heartbeat();
+        story.pass(INTERVAL_MS);
+        b.heartbeat();
+        List<GroupRecord> records = List.copyOf(story.log.records());
+        int lastTarget = records.size() - 3;
+        assertEquals(CoordinatorRecordType.CONSUMER_GROUP_TARGET_ASSIGNMENT_MEMBER, records.get(lastTarget).type());
+        story.failOver(record -> records.indexOf(record) < lastTarget);
+
+        stabilize(story, a, b.reset());
+        assertEquals(List.of("orders-0", "orders-1"), List.of(a.assigned(), b.assigned()));
     }
 
     @Test

@@ -109,6 +109,23 @@ class ConversionTest {
     }
 
     @Test
+    void aGroupThatIsTooLargeForADowngradeContinuesAsAConsumerGroup() {
+        startMixedGroup();
+        modern.leave(-1);
+        int maxBatchRecords = story.log.maxBatchRecords();
+        story.log.maxBatchRecords(3);
+        story.pass(INTERVAL_MS);
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
+        assertEquals(List.of(0, 1), old.rejoin().assigned());
+
+        story.log.maxBatchRecords(maxBatchRecords);
+        story.pass(8_000);
+        assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+        story.pass(2_000);
+        assertType("classic");
+    }
+
+    @Test
     void thePolicyCanForbidEitherDirection() {
         story.metadata.set("group.consumer.migration.policy", "downgrade");
         story.failOver();

@@ -43,6 +43,13 @@ public final class ConfigLimits {
         if (config.getLong(flush) < 0) {
             throw config.invalid(flush, "it is the default of flush.ms, which must not be negative");
         }
+        for (String type : List.of("consumer", "streams")) {
+            ConfigKey session = ConfigDefinition.BROKER.key("group." + type + ".session.timeout.ms");
+            ConfigKey heartbeat = ConfigDefinition.BROKER.key("group." + type + ".heartbeat.interval.ms");
+            if (config.getInt(heartbeat) >= config.getInt(session)) {
+                throw config.invalid(heartbeat, "it must be less than " + session + "=" + config.getInt(session));
+            }
+        }
         if (!config.getList(GROUP_PROTOCOLS).contains("classic")) {
             throw config.invalid(GROUP_PROTOCOLS, "it must contain classic");
         }

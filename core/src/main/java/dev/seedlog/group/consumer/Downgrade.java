@@ -2,6 +2,7 @@ package dev.seedlog.group.consumer;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.LoggedEvent;
@@ -18,11 +19,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Converts a consumer group to a classic one when only classic members are left. The conversion is a decision of its
- * own, so its failure cannot keep a dead member in the group. The group works meanwhile, and a later request tries again.
+ * own, so its failure cannot keep a dead member in the group. A group whose conversion does not fit into one batch
+ * continues as a consumer group.
  */
 final class Downgrade {
 
     private static final Logger LOG = LoggerFactory.getLogger(Downgrade.class);
+    private static final long BACKOFF_NANOS = Nanos.ofMillis(10_000);
 
     /** The key of the timer for the conversion. */
     private record DowngradeTimer(String groupId) implements Comparable<DowngradeTimer> {
@@ -37,10 +40,11 @@ final class Downgrade {
 
     static void scheduleIfAllowed(GroupContext context, ConsumerGroupConfig config, ConsumerGroup group,
             DecisionBuilder<GroupRecord> decision) {
-        if (isAllowed(context, config, group)) {
-            String groupId = group.id();
+        String groupId = group.id();
+        DowngradeTimer timer = new DowngradeTimer(groupId);
+        if (isAllowed(context, config, group) && !context.timers().isRunning(timer)) {
             long nowNanos = decision.at().nowNanos();
-            decision.change(() -> context.timers().attempt(new DowngradeTimer(groupId), nowNanos, later -> {
+            decision.change(() -> context.timers().startWithBackoff(timer, nowNanos, BACKOFF_NANOS, later -> {
                 if (context.groups().find(groupId) instanceof ConsumerGroup found
                         && isAllowed(context, config, found)) {
                     convert(context, ConsumerDraft.of(context, config, groupId, later));

@@ -191,7 +191,8 @@ public abstract class ModernGroup<K extends Comparable<K>, M extends MemberMetad
         if (member == null) {
             return;
         }
-        memberBytes += sign * (MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(member.id())
+        // The group id counts, because one decision can write records for all members, each of which repeats it.
+        memberBytes += sign * (MEMBER_OVERHEAD_BYTES + StateBudget.sizeBytes(id) + StateBudget.sizeBytes(member.id())
                 + member.metadata().sizeBytes());
         String instanceId = member.metadata().instanceId();
         if (instanceId != null && sign > 0) {
