@@ -54,6 +54,7 @@ public final class ClusterClient {
     private int wrongs;
     private long respondedAtNanos;
     private boolean wanted;
+    private boolean wantsAllTopics;
     private boolean asking;
 
     /**
@@ -102,6 +103,12 @@ public final class ClusterClient {
     /** Removes topics from the metadata requests. */
     public void forget(List<String> names) {
         names.forEach(topics::remove);
+    }
+
+    /** Requests one refresh with all topics, to find the name of a topic id. */
+    public void requestAllTopics() {
+        wantsAllTopics = true;
+        requestMetadata();
     }
 
     /** Requests a metadata refresh after the backoff, because metadata is missing or stale. */
@@ -213,7 +220,8 @@ public final class ClusterClient {
         if (asking || channel == null) {
             return;
         }
-        asking = channel.send(Api.METADATA, metadataRequest(topics), new Receiver());
+        asking = channel.send(Api.METADATA, metadataRequest(wantsAllTopics ? null : topics), new Receiver());
+        wantsAllTopics = false;
     }
 
     private void learn(MetadataResponse response) {

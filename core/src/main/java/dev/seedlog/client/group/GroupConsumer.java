@@ -1,6 +1,5 @@
 package dev.seedlog.client.group;
 
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
@@ -17,10 +16,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
- * A consumer in a group (classic protocol). It fetches its assigned partitions from their committed offsets and commits
- * its positions. The position is after the last record passed to the {@link FetchListener}.
+ * A consumer in a group, with either protocol. It fetches its assigned partitions from their committed offsets and
+ * commits its positions. The position is after the last record passed to the {@link FetchListener}.
  */
 public final class GroupConsumer {
 
@@ -30,10 +30,10 @@ public final class GroupConsumer {
     private final Fetcher fetcher;
     private final GroupMembership membership;
     private final GroupOffsets offsets;
-    private final GroupLeader leader;
     private final Timer autoCommit;
-    private final SortedSet<String> topics = new TreeSet<>();
     private final SortedSet<TopicPartition> owned = new TreeSet<>();
+    private TopicSubscription subscription = TopicSubscription.NONE;
+    private boolean isStarted;
     private GroupGeneration ownedIn = GroupGeneration.NONE;
 
     /** A member that joins after {@link #subscribe}. */
@@ -43,24 +43,40 @@ public final class GroupConsumer {
         this.settings = settings;
         this.listener = listener;
         this.fetcher = new Fetcher(env, cluster, fetching, reader, records);
-        this.membership = new GroupMembership(env, cluster, settings, new Membership());
+        this.membership = settings.protocol().isClassic()
+                ? new ClassicMembership(env, cluster, settings, new Membership())
+                : new ConsumerMembership(env, cluster, settings, new Membership(), listener);
         this.offsets = new GroupOffsets(env, cluster, settings, membership, new Offsets());
-        this.leader = new GroupLeader(cluster, settings.protocol().assignor());
         this.autoCommit = env.timers().create("auto commit", this::autoCommit);
     }
 
     /** Sets the subscription and joins the group. */
     public void subscribe(List<String> names) {
-        boolean first = topics.isEmpty();
-        topics.clear();
-        topics.addAll(names);
-        cluster.want(names);
-        if (first) {
+        subscribe(new TopicSubscription(names, ""));
+    }
+
+    /**
+     * Subscribes to the topics whose names match an RE2 expression, and joins the group.
+     *
+     * @throws IllegalStateException with the classic protocol, whose coordinator matches no names
+     */
+    public void subscribeToRegex(String regex) {
+        if (settings.protocol().isClassic()) {
+            throw new IllegalStateException("a subscription by regular expression needs the consumer protocol");
+        }
+        subscribe(new TopicSubscription(List.of(), regex));
+    }
+
+    private void subscribe(TopicSubscription next) {
+        subscription = next;
+        cluster.want(next.names());
+        if (isStarted) {
+            membership.onSubscriptionChanged();
+        } else {
+            isStarted = true;
             cluster.addListener(this::advance);
             autoCommitLater();
             advance();
-        } else {
-            membership.rejoin();
         }
     }
 
@@ -105,7 +121,7 @@ public final class GroupConsumer {
     }
 
     /**
-     * Commits all positions, without retries.
+     * Commits all positions. The only retry is with a newer member epoch, after STALE_MEMBER_EPOCH.
      *
      * @return false if there is nothing to commit or no connection to the coordinator
      */
@@ -113,10 +129,20 @@ public final class GroupConsumer {
         return commit(() -> {});
     }
 
+    /**
+     * Commits offsets that were read in a generation, without retries. The coordinator rejects an earlier member epoch
+     * for partitions that the member has revoked since (KIP-1251).
+     *
+     * @return false if there is no connection to the coordinator; the listener is not called then
+     */
+    public boolean commit(GroupGeneration readIn, SortedMap<TopicPartition, Long> positions) {
+        return commit(readIn, positions, results -> {});
+    }
+
     /** Commits, revokes all partitions and leaves the group. */
     public void close() {
         autoCommit.stop();
-        if (membership.state() == MemberState.STABLE && settings.autoCommitIntervalMs() > 0 && commit(this::leave)) {
+        if (membership.state().hasAssignment() && settings.autoCommitIntervalMs() > 0 && commit(this::leave)) {
             return;
         }
         leave();
@@ -131,7 +157,7 @@ public final class GroupConsumer {
     }
 
     private void leave() {
-        if (membership.state() != MemberState.LEAVING && membership.state() != MemberState.STOPPED) {
+        if (!membership.isClosing()) {
             offsets.stop();
             revoke(new TreeSet<>(owned));
             membership.leave();
@@ -139,17 +165,12 @@ public final class GroupConsumer {
     }
 
     private void advance() {
-        if (leader.outdated()) {
-            leader.end();
-            membership.rejoin();
-        } else {
-            membership.advance();
-        }
+        membership.advance();
         offsets.advance();
     }
 
     private void autoCommit() {
-        if (membership.state() == MemberState.STABLE) {
+        if (membership.state().hasAssignment()) {
             commit();
         }
         autoCommitLater();
@@ -173,106 +194,107 @@ public final class GroupConsumer {
     }
 
     private boolean commit(Runnable then) {
-        SortedMap<TopicPartition, Long> positions = positions();
+        GroupGeneration sentIn = membership.generation();
+        return commit(sentIn, positions(), results -> {
+            boolean isOvertaken =
+                    results.containsValue(ErrorCode.STALE_MEMBER_EPOCH) && !sentIn.equals(membership.generation());
+            if (!isOvertaken || !commit(then)) {
+                then.run();
+            }
+        });
+    }
+
+    private boolean commit(GroupGeneration generation, SortedMap<TopicPartition, Long> positions,
+            Consumer<SortedMap<TopicPartition, ErrorCode>> then) {
         Commit commit = new Commit(then);
-        if (positions.isEmpty() || !offsets.commit(positions, commit)) {
+        if (positions.isEmpty() || !offsets.commit(generation, positions, commit)) {
             return false;
         }
-        commit.listener = listener.onCommitting(membership.generation(), positions);
+        commit.listener = listener.onCommitting(generation, positions);
         return true;
     }
 
     private void revoke(SortedSet<TopicPartition> revoked) {
         if (!revoked.isEmpty()) {
-            revoked.forEach(fetcher::unassign);
-            owned.removeAll(revoked);
-            offsets.forget(revoked);
+            release(revoked);
             listener.onRevoked(ownedIn, revoked);
         }
     }
 
+    private void release(SortedSet<TopicPartition> partitions) {
+        partitions.forEach(fetcher::unassign);
+        owned.removeAll(partitions);
+        offsets.forget(partitions);
+    }
+
     /** Passes on the result of a commit, then continues a pending rebalance or close. */
     private static final class Commit implements CommitListener {
-        private final Runnable then;
+        private final Consumer<SortedMap<TopicPartition, ErrorCode>> then;
         @LateInit
         private CommitListener listener;
 
-        private Commit(Runnable then) {
+        private Commit(Consumer<SortedMap<TopicPartition, ErrorCode>> then) {
             this.then = then;
         }
 
         @Override
         public void onResponse(SortedMap<TopicPartition, ErrorCode> results) {
             listener.onResponse(results);
-            then.run();
+            then.accept(results);
         }
 
         @Override
         public void onLost() {
             listener.onLost();
-            then.run();
+            then.accept(new TreeMap<>());
         }
     }
 
     /** Callbacks of the membership. */
     private final class Membership implements GroupMembership.Owner {
         @Override
-        public void onPrepare() {
-            leader.end();
-            boolean committing = settings.autoCommitIntervalMs() > 0 && commit(this::prepare);
-            if (!committing) {
-                prepare();
-            }
-        }
-
-        private void prepare() {
-            if (membership.state() == MemberState.PREPARING) {
-                if (!settings.protocol().cooperative()) {
-                    revoke(new TreeSet<>(owned));
-                }
-                membership.prepared();
-            }
+        public TopicSubscription subscription() {
+            return subscription;
         }
 
         @Override
-        public ConsumerProtocol.Subscription onJoin() {
-            return new ConsumerProtocol.Subscription(new TreeSet<>(topics), new TreeSet<>(owned), ownedIn.id());
+        public SortedSet<TopicPartition> owned() {
+            return GroupConsumer.this.owned();
         }
 
         @Override
-        public SortedMap<String, BufferSlice> onLead(SortedMap<String, ConsumerProtocol.Subscription> members) {
-            return leader.divide(members);
+        public GroupGeneration ownedIn() {
+            return ownedIn;
         }
 
         @Override
-        public void onAssigned(SortedSet<TopicPartition> assigned) {
-            SortedSet<TopicPartition> revoked = new TreeSet<>(owned);
-            revoked.removeAll(assigned);
-            revoke(revoked);
-            SortedSet<TopicPartition> added = new TreeSet<>(assigned);
-            added.removeAll(owned);
-            owned.addAll(added);
-            ownedIn = membership.generation();
-            listener.onAssigned(ownedIn, new TreeSet<>(owned), added);
-            offsets.want(added);
-            if (!revoked.isEmpty()) {
-                // Revoked partitions are assigned to others in the next generation.
-                membership.rejoin();
+        public void autoCommit(Runnable then) {
+            if (settings.autoCommitIntervalMs() <= 0 || !commit(then)) {
+                then.run();
             }
         }
 
         @Override
-        public void onFenced() {
-            leader.end();
-            SortedSet<TopicPartition> lost = new TreeSet<>(owned);
-            lost.forEach(fetcher::unassign);
-            owned.clear();
-            offsets.forget(lost);
+        public void revoke(SortedSet<TopicPartition> revoked) {
+            GroupConsumer.this.revoke(revoked);
+        }
+
+        @Override
+        public void lose(SortedSet<TopicPartition> lost) {
+            release(lost);
             GroupGeneration lostIn = ownedIn;
             ownedIn = membership.generation();
             if (!lost.isEmpty()) {
                 listener.onLost(lostIn, lost);
             }
+        }
+
+        @Override
+        public void assign(SortedSet<TopicPartition> added) {
+            owned.addAll(added);
+            ownedIn = membership.generation();
+            listener.onAssigned(ownedIn, owned(), added);
+            offsets.want(added);
         }
 
         @Override
@@ -284,9 +306,7 @@ public final class GroupConsumer {
         public void onStopped(ErrorCode why) {
             autoCommit.stop();
             offsets.stop();
-            if (!owned.isEmpty()) {
-                onFenced();
-            }
+            lose(owned());
             fetcher.stop();
             listener.onStopped(why);
         }

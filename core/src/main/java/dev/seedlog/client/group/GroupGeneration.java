@@ -3,8 +3,8 @@ package dev.seedlog.client.group;
 /**
  * A member's place in its group.
  *
- * @param id the generation id, or {@link #NO_GENERATION}
- * @param memberId the member id; empty before the coordinator has assigned one
+ * @param id the generation id or the member epoch, or {@link #NO_GENERATION}
+ * @param memberId the member id; empty before the coordinator has assigned one to a classic member
  */
 public record GroupGeneration(int id, String memberId) {
 

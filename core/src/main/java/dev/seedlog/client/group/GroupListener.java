@@ -16,10 +16,28 @@ public interface GroupListener {
      */
     void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned, SortedSet<TopicPartition> added);
 
-    /** The member revokes partitions. No other member gets them before this member joins again. */
+    /** A member of the consumer protocol is about to join, for the first time or after it was fenced. */
+    default void onJoining(GroupGeneration generation) {
+        // Most applications only need the assignment.
+    }
+
+    /** A heartbeat of the consumer protocol got no response. The coordinator may still receive it. */
+    default void onHeartbeatLost(GroupGeneration generation) {
+        // The member retries by itself.
+    }
+
+    /**
+     * The coordinator has asked a member of the consumer protocol for partitions. The member keeps them until {@code
+     * done} runs, and is fenced if that takes longer than its rebalance timeout.
+     */
+    default void onRevoking(SortedSet<TopicPartition> partitions, Runnable done) {
+        done.run();
+    }
+
+    /** The member revokes partitions. No other member gets them before its next request to the coordinator. */
     void onRevoked(GroupGeneration generation, SortedSet<TopicPartition> revoked);
 
-    /** The member was removed from the group. Other members may already have its partitions. */
+    /** The member was fenced, or a topic was created again. Other members may already have the partitions. */
     void onLost(GroupGeneration generation, SortedSet<TopicPartition> lost);
 
     /** Fetching begins at the committed offset; -1 if there is none. */

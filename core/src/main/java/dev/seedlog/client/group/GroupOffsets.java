@@ -31,6 +31,8 @@ final class GroupOffsets {
     private final Timer retry;
     private final long backoffNanos;
     private final SortedSet<TopicPartition> wanted = new TreeSet<>();
+    /** The partitions of the last request, without those that were revoked since: their offsets may be outdated. */
+    private SortedSet<TopicPartition> asked = new TreeSet<>();
     private boolean asking;
 
     /** The consumer that fetches the partitions. */
@@ -62,6 +64,7 @@ final class GroupOffsets {
     /** Drops the requests for partitions that were revoked. */
     void forget(SortedSet<TopicPartition> partitions) {
         wanted.removeAll(partitions);
+        asked.removeAll(partitions);
     }
 
     void stop() {
@@ -74,10 +77,10 @@ final class GroupOffsets {
         if (channel == null) {
             return;
         }
-        SortedSet<TopicPartition> asked = named(wanted, channel, Api.OFFSET_FETCH);
+        asked = named(wanted, channel, Api.OFFSET_FETCH);
         if (!asked.isEmpty()) {
-            asking = channel.send(Api.OFFSET_FETCH, requests.offsets(asked, cluster.view()::topicId,
-                    channel.version(Api.OFFSET_FETCH)), new OffsetsReceiver());
+            asking = channel.send(Api.OFFSET_FETCH, requests.offsets(membership.generation(), asked,
+                    cluster.view()::topicId, channel.version(Api.OFFSET_FETCH)), new OffsetsReceiver());
         }
         if (!asking) {
             retry.startIn(backoffNanos);
@@ -89,9 +92,8 @@ final class GroupOffsets {
      *
      * @return false if nothing was sent; the listener is not called then
      */
-    boolean commit(SortedMap<TopicPartition, Long> offsets, CommitListener listener) {
+    boolean commit(GroupGeneration generation, SortedMap<TopicPartition, Long> offsets, CommitListener listener) {
         ClientChannel channel = membership.coordinator();
-        GroupGeneration generation = membership.generation();
         if (channel == null || !generation.known()
                 || named(new TreeSet<>(offsets.keySet()), channel, Api.OFFSET_COMMIT).size() < offsets.size()) {
             return false;
@@ -120,6 +122,9 @@ final class GroupOffsets {
         switch (error) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, REQUEST_TIMED_OUT -> membership.forgetCoordinator();
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> cluster.requestMetadata();
+            case STALE_MEMBER_EPOCH, UNKNOWN_MEMBER_ID -> {
+                // The next heartbeat returns the new epoch, or shows that the member is fenced.
+            }
             default -> {
                 if (!error.isRetriable() && error != ErrorCode.UNKNOWN_SERVER_ERROR) {
                     stop();
@@ -134,7 +139,7 @@ final class GroupOffsets {
     private void takeOffset(TopicPartition partition, ErrorCode error, long offset, int leaderEpoch) {
         if (error != ErrorCode.NONE) {
             takeFailure(error);
-        } else if (wanted.remove(partition)) {
+        } else if (asked.contains(partition) && wanted.remove(partition)) {
             cluster.view().updateLeaderEpoch(partition, leaderEpoch);
             owner.onCommitted(partition, offset);
         }
@@ -204,12 +209,8 @@ final class GroupOffsets {
 
         private void react(ErrorCode error) {
             switch (error) {
-                case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> membership.fenced(sentIn, error);
-                case REBALANCE_IN_PROGRESS -> {
-                    if (membership.generation().equals(sentIn)) {
-                        membership.rejoin();
-                    }
-                }
+                case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS, STALE_MEMBER_EPOCH ->
+                        membership.onCommitRejected(sentIn, error);
                 case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, REQUEST_TIMED_OUT -> membership.forgetCoordinator();
                 case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> cluster.requestMetadata();
                 default -> {

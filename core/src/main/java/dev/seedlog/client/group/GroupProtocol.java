@@ -1,33 +1,55 @@
 package dev.seedlog.client.group;
 
-/** The assignors of {@code partition.assignment.strategy}. */
+import static java.util.Objects.requireNonNull;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The protocol of a member with its assignor: {@code group.protocol}, and {@code partition.assignment.strategy} or
+ * {@code group.remote.assignor}.
+ */
 public enum GroupProtocol {
-    /** Eager: members revoke all partitions before a rebalance. Topics are divided into ranges. */
-    RANGE("range", false, new RangeAssignor()),
-    /** Cooperative: members keep the partitions that do not move (KIP-429). */
-    COOPERATIVE_STICKY("cooperative-sticky", true, new CooperativeStickyAssignor());
+    /** Classic and eager: members revoke all partitions before a rebalance. Topics are divided into ranges. */
+    RANGE("range", new RangeAssignor()),
+    /** Classic and cooperative: members keep the partitions that do not move (KIP-429). */
+    COOPERATIVE_STICKY("cooperative-sticky", new CooperativeStickyAssignor()),
+    /** The consumer protocol (KIP-848) with the coordinator's default assignor. */
+    CONSUMER(null, null),
+    /** The consumer protocol with the assignor {@code uniform}. */
+    CONSUMER_UNIFORM("uniform", null),
+    /** The consumer protocol with the assignor {@code range}. */
+    CONSUMER_RANGE("range", null);
 
-    private final String wireName;
-    private final boolean cooperative;
-    private final GroupAssignor assignor;
+    private final @Nullable String assignorName;
+    private final @Nullable GroupAssignor assignor;
 
-    GroupProtocol(String wireName, boolean cooperative, GroupAssignor assignor) {
-        this.wireName = wireName;
-        this.cooperative = cooperative;
+    GroupProtocol(@Nullable String assignorName, @Nullable GroupAssignor assignor) {
+        this.assignorName = assignorName;
         this.assignor = assignor;
     }
 
-    /** The assignor's name in JoinGroup requests. */
-    public String wireName() {
-        return wireName;
+    /** Whether members use JoinGroup and SyncGroup, and their leader computes the assignment. */
+    public boolean isClassic() {
+        return assignor != null;
     }
 
     /** Whether members keep partitions during a rebalance. */
     public boolean cooperative() {
-        return cooperative;
+        return this != RANGE;
     }
 
+    /** The name of a classic assignor in JoinGroup requests. */
+    String wireName() {
+        return requireNonNull(assignorName);
+    }
+
+    /** The assignor that heartbeats of the consumer protocol ask for; null for the default. */
+    @Nullable String serverAssignor() {
+        return assignorName;
+    }
+
+    /** The assignor of a classic group's leader. */
     GroupAssignor assignor() {
-        return assignor;
+        return requireNonNull(assignor);
     }
 }

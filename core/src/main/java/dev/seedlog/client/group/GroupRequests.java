@@ -99,7 +99,8 @@ final class GroupRequests {
                 .groupInstanceId(settings.instanceId()).topics(topics).build();
     }
 
-    OffsetFetchRequest offsets(Iterable<TopicPartition> partitions, Function<String, Uuid> topicIds, short version) {
+    OffsetFetchRequest offsets(GroupGeneration generation, Iterable<TopicPartition> partitions,
+            Function<String, Uuid> topicIds, short version) {
         Map<String, List<Integer>> byTopic = TopicPartition.byTopic(partitions);
         OffsetFetchRequest.Builder request = OffsetFetchRequest.builder();
         if (version >= FIRST_OFFSET_FETCH_OF_STABLE) {
@@ -114,7 +115,11 @@ final class GroupRequests {
         List<OffsetFetchRequestTopics> topics = new ArrayList<>();
         byTopic.forEach((topic, numbers) -> topics.add(OffsetFetchRequestTopics.builder().name(topic)
                 .topicId(topicIds.apply(topic)).partitionIndexes(IntList.copyOf(numbers)).build()));
-        return request.groups(List.of(OffsetFetchRequestGroup.builder().groupId(settings.groupId())
-                .topics(topics).build())).build();
+        OffsetFetchRequestGroup.Builder group =
+                OffsetFetchRequestGroup.builder().groupId(settings.groupId()).topics(topics);
+        if (!settings.protocol().isClassic()) {
+            group.memberId(generation.memberId()).memberEpoch(generation.id());
+        }
+        return request.groups(List.of(group.build())).build();
     }
 }

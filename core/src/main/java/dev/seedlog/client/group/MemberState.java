@@ -7,27 +7,34 @@ import java.util.Set;
 public enum MemberState {
     /** In no generation. Joins as soon as the coordinator is reachable. */
     UNJOINED,
-    /** Revokes partitions and commits offsets before it joins. */
+    /** A classic member revokes partitions and commits offsets before it joins. */
     PREPARING,
-    /** The JoinGroup response is pending. */
+    /** The response to JoinGroup, or to the first heartbeat of the consumer protocol, is pending. */
     JOINING,
     /** The SyncGroup response is pending. */
     SYNCING,
+    /** A member of the consumer protocol revokes partitions, or waits for the metadata of assigned topics. */
+    RECONCILING,
     /** Has its assignment and sends heartbeats. */
     STABLE,
-    /** The LeaveGroup response is pending. */
+    /** The response to its last request is pending. */
     LEAVING,
     /** Not a member any more, for good. */
     STOPPED;
 
+    /** Whether the member fetches assigned partitions and may commit their offsets. */
+    public boolean hasAssignment() {
+        return this == STABLE || this == RECONCILING;
+    }
+
     /** The states that may follow this one. */
     Set<MemberState> next() {
         return switch (this) {
-            case UNJOINED -> EnumSet.of(PREPARING, LEAVING, STOPPED);
+            case UNJOINED -> EnumSet.of(PREPARING, JOINING, LEAVING, STOPPED);
             case PREPARING -> EnumSet.of(JOINING, UNJOINED, LEAVING, STOPPED);
-            case JOINING -> EnumSet.of(SYNCING, UNJOINED, LEAVING, STOPPED);
-            case SYNCING -> EnumSet.of(STABLE, UNJOINED, LEAVING, STOPPED);
-            case STABLE -> EnumSet.of(UNJOINED, LEAVING, STOPPED);
+            case JOINING -> EnumSet.of(SYNCING, RECONCILING, UNJOINED, LEAVING, STOPPED);
+            case SYNCING, RECONCILING -> EnumSet.of(STABLE, UNJOINED, LEAVING, STOPPED);
+            case STABLE -> EnumSet.of(RECONCILING, UNJOINED, LEAVING, STOPPED);
             case LEAVING -> EnumSet.of(STOPPED);
             case STOPPED -> EnumSet.noneOf(MemberState.class);
         };

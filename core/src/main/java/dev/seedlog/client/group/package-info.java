@@ -1,4 +1,7 @@
-/** The member of a classic consumer group, with its assignors and commits. Begin with {@code GroupConsumer}. */
+/**
+ * The member of a consumer group, with its commits. Begin with {@code GroupConsumer}. {@code ClassicMembership} has the
+ * classic protocol with its assignors, and {@code ConsumerMembership} that of KIP-848.
+ */
 @NullMarked
 package dev.seedlog.client.group;
 

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * fetched records are dropped, and the consumer seeks to its committed offsets. Records of partitions that a rebalance
  * revokes are dropped, too. If their transaction is still open, either it commits before the next owner reads the
  * offsets, or the group coordinator rejects the offsets of the earlier generation.
+ *
+ * <p>With the consumer protocol, a member can lose a partition and get it back in the same epoch. The open transaction
+ * may then commit after the consumer has fetched the offset, so the consumer seeks again.
  */
 public final class ConsumeTransformProduce {
 
@@ -43,6 +46,8 @@ public final class ConsumeTransformProduce {
     private final GroupConsumer consumer;
     private final TransactionalProducer producer;
     private final Map<TopicPartition, Input> fetched = new TreeMap<>();
+    private final boolean keepsEpoch;
+    private boolean hasLostPartitions;
     private boolean stopped;
 
     /**
@@ -110,6 +115,7 @@ public final class ConsumeTransformProduce {
             RecordReader reader, Application application) {
         this.env = env;
         this.application = application;
+        this.keepsEpoch = !settings.group().protocol().isClassic();
         this.consumer = new GroupConsumer(env, cluster, settings.group(), new Members(), settings.fetching(), reader,
                 new Records());
         this.producer = new TransactionalProducer(env, cluster, settings.sending(), settings.transaction(), builder,
@@ -159,6 +165,7 @@ public final class ConsumeTransformProduce {
                     .add(output));
         });
         fetched.clear();
+        hasLostPartitions = false;
         List<ProducerBatch> batches = new ArrayList<>();
         outputs.forEach((partition, records) -> batches.add(new ProducerBatch(partition, Compression.NONE,
                 env.clock().epochMillis(), records.stream().map(Output::key).toList(),
@@ -168,6 +175,11 @@ public final class ConsumeTransformProduce {
         batches.forEach(producer::add);
         producer.sendOffsets(consumer.metadata(), offsets);
         producer.commit();
+    }
+
+    private void rewind() {
+        fetched.clear();
+        consumer.seekToCommitted();
     }
 
     private void drop(SortedSet<TopicPartition> partitions) {
@@ -191,6 +203,7 @@ public final class ConsumeTransformProduce {
         @Override
         public void onLost(GroupGeneration generation, SortedSet<TopicPartition> lost) {
             drop(lost);
+            hasLostPartitions = true;
             application.onLost(generation, lost);
         }
 
@@ -266,13 +279,15 @@ public final class ConsumeTransformProduce {
 
         @Override
         public void onCommitted() {
+            if (keepsEpoch && hasLostPartitions) {
+                rewind();
+            }
             application.onCommitted();
         }
 
         @Override
         public void onAborted() {
-            fetched.clear();
-            consumer.seekToCommitted();
+            rewind();
             application.onAborted();
         }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
@@ -36,11 +37,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Group members against a real broker: their assignments, and the offsets where they continue. */
 class GroupConsumerTest {
@@ -48,7 +54,10 @@ class GroupConsumerTest {
     private static final FetcherSettings FETCHING = new FetcherSettings(500, 1, 1 << 20, 1 << 20, true, 50_000_000);
     private static final int PARTITIONS = 4;
 
-    private final SimulatedCluster cluster = TestClients.singleBroker().start();
+    private final SimulatedCluster cluster = TestClients.singleBroker()
+            .config("group.consumer.session.timeout.ms", "6000").config("group.consumer.min.session.timeout.ms", "6000")
+            .config("group.consumer.heartbeat.interval.ms", "500")
+            .config("group.consumer.min.heartbeat.interval.ms", "500").start();
 
     @AfterEach
     void closeCluster() {
@@ -90,12 +99,21 @@ class GroupConsumerTest {
     }
 
     private Member join(GroupProtocol protocol) {
+        return join(new GroupSettings("readers", null, 6_000, 10_000, 1_000, protocol, true, 0),
+                consumer -> consumer.subscribe(List.of("orders")));
+    }
+
+    private Member joinCommitting(String instanceId) {
+        return join(new GroupSettings("readers", instanceId, 0, 10_000, 0, GroupProtocol.CONSUMER, true, 60_000),
+                consumer -> consumer.subscribe(List.of("orders")));
+    }
+
+    private Member join(GroupSettings settings, Consumer<GroupConsumer> subscribe) {
         Member member = new Member();
-        GroupSettings settings = new GroupSettings("readers", null, 6_000, 10_000, 1_000, protocol, true, 0);
         member.node = TestClients.start(cluster, "member", (env, client) -> {
             member.consumer = new GroupConsumer(env, client, settings, member, FETCHING,
                     new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), member);
-            member.consumer.subscribe(List.of("orders"));
+            subscribe.accept(member.consumer);
         });
         return member;
     }
@@ -139,40 +157,43 @@ class GroupConsumerTest {
         assertEquals(3 * PARTITIONS, first.records, "kept partitions continue at their positions");
     }
 
-    @Test
-    void aMemberContinuesAtTheOffsetsThatAFormerOneCommitted() {
+    @ParameterizedTest
+    @EnumSource(names = {"RANGE", "CONSUMER"})
+    void aMemberContinuesAtTheOffsetsThatAFormerOneCommitted(GroupProtocol protocol) {
         topicWith(3);
-        Member first = join(GroupProtocol.RANGE);
+        Member first = join(protocol);
         cluster.stepUntil(() -> first.records == 3 * PARTITIONS);
         first.consumer.commit();
         cluster.stepUntil(() -> first.commits == 1);
         first.consumer.close();
         cluster.stepUntil(() -> first.consumer.state() == MemberState.STOPPED);
         send(2);
-        Member second = join(GroupProtocol.RANGE);
+        Member second = join(protocol);
         cluster.stepUntil(() -> second.records == 2 * PARTITIONS);
         cluster.runFor(Duration.ofSeconds(2));
         assertEquals(2 * PARTITIONS, second.records);
     }
 
-    @Test
-    void aMemberWhoseSessionExpiredLosesItsPartitionsAndJoinsAgain() {
+    @ParameterizedTest
+    @EnumSource(names = {"RANGE", "CONSUMER"})
+    void aMemberWhoseSessionExpiredLosesItsPartitionsAndJoinsAgain(GroupProtocol protocol) {
         topicWith(3);
-        Member first = join(GroupProtocol.RANGE);
+        Member first = join(protocol);
         cluster.stepUntil(() -> first.records == 3 * PARTITIONS);
         first.node.pause();
-        Member second = join(GroupProtocol.RANGE);
+        Member second = join(protocol);
         cluster.stepUntil(() -> second.consumer != null && second.consumer.owned().size() == PARTITIONS);
         first.node.resume();
         awaitShared(first, second);
         assertTrue(first.told.contains("lost 4"), first.told.toString());
     }
 
-    @Test
-    void aGroupSurvivesTheRestartOfItsCoordinator() {
+    @ParameterizedTest
+    @EnumSource(names = {"COOPERATIVE_STICKY", "CONSUMER_RANGE"})
+    void aGroupSurvivesTheRestartOfItsCoordinator(GroupProtocol protocol) {
         topicWith(1);
-        Member first = join(GroupProtocol.COOPERATIVE_STICKY);
-        Member second = join(GroupProtocol.COOPERATIVE_STICKY);
+        Member first = join(protocol);
+        Member second = join(protocol);
         awaitShared(first, second);
         cluster.stepUntil(() -> first.records + second.records >= PARTITIONS);
         first.consumer.commit();
@@ -203,13 +224,106 @@ class GroupConsumerTest {
         }
     }
 
-    @Test
-    void newPartitionsAreAssigned() {
+    @ParameterizedTest
+    @EnumSource(names = {"COOPERATIVE_STICKY", "CONSUMER_UNIFORM"})
+    void newPartitionsAreAssigned(GroupProtocol protocol) {
         topicWith(1);
-        Member first = join(GroupProtocol.COOPERATIVE_STICKY);
+        Member first = join(protocol);
         awaitShared(first);
         assertEquals(ErrorCode.NONE, cluster.call(TopicCalls.addPartitions("orders", PARTITIONS + 2)).error());
         cluster.stepUntil(() -> first.consumer.owned().size() == PARTITIONS + 2);
+    }
+
+    @Test
+    void aPartitionMovesOnlyAfterItsOwnerHasCommittedAndRevokedIt() {
+        topicWith(3);
+        Member first = joinCommitting(null);
+        cluster.stepUntil(() -> first.records == 3 * PARTITIONS);
+        first.isSlow = true;
+        Member second = joinCommitting(null);
+        cluster.stepUntil(() -> first.revocation != null);
+        cluster.runFor(Duration.ofSeconds(8));
+        assertEquals(Set.of(), second.consumer.owned());
+        first.revocation.run();
+        awaitShared(first, second);
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(0, second.records);
+        assertEquals(1, first.joins);
+    }
+
+    @Test
+    void aMemberThatDoesNotRevokeIsFencedAndJoinsAgain() {
+        topicWith(1);
+        Member first = joinCommitting(null);
+        awaitShared(first);
+        first.isSlow = true;
+        Member second = joinCommitting(null);
+        cluster.stepUntil(() -> first.told.contains("lost 4"));
+        first.revocation.run();
+        awaitShared(first, second);
+        assertEquals(2, first.joins);
+        assertFalse(first.told.contains("revoked 2"), first.told.toString());
+    }
+
+    @Test
+    void anOldEpochCommitsOnlyPartitionsThatTheMemberHasKept() {
+        topicWith(1);
+        Member first = joinCommitting(null);
+        awaitShared(first);
+        GroupGeneration old = first.consumer.generation();
+        Member second = joinCommitting(null);
+        awaitShared(first, second);
+        TopicPartition kept = first.consumer.owned().first();
+        TopicPartition moved = second.consumer.owned().first();
+        first.results.clear();
+        first.consumer.commit(old, new TreeMap<>(Map.of(kept, 1L)));
+        first.consumer.commit(old, new TreeMap<>(Map.of(moved, 1L)));
+        cluster.stepUntil(() -> first.results.size() == 2);
+        assertEquals(Map.of(kept, ErrorCode.NONE, moved, ErrorCode.STALE_MEMBER_EPOCH), first.results);
+    }
+
+    @Test
+    void aStaticMemberGetsItsPartitionsBackWithoutARebalance() {
+        topicWith(1);
+        Member first = joinCommitting("one");
+        Member other = joinCommitting(null);
+        awaitShared(first, other);
+        SortedSet<TopicPartition> owned = first.consumer.owned();
+        GroupGeneration generation = other.consumer.generation();
+        Member successor = joinCommitting("one");
+        cluster.runFor(Duration.ofSeconds(2));
+        assertEquals(MemberState.JOINING, successor.consumer.state(), "the instance id is not released");
+        first.consumer.close();
+        awaitShared(successor, other);
+        assertEquals(owned, successor.consumer.owned());
+        assertEquals(generation, other.consumer.generation());
+    }
+
+    @Test
+    void aRegexFindsNewTopicsUntilNamesReplaceIt() {
+        topicWith(1);
+        Member member = join(new GroupSettings("readers", null, 0, 10_000, 0, GroupProtocol.CONSUMER, true, 0),
+                consumer -> consumer.subscribeToRegex("ord.*"));
+        cluster.stepUntil(() -> member.records == PARTITIONS);
+        cluster.call(TopicCalls.create("ordeals", 1, (short) 1, Map.of()));
+        cluster.stepUntil(() -> member.consumer.owned().size() == PARTITIONS + 1);
+        member.consumer.subscribe(List.of("ordeals"));
+        cluster.stepUntil(() -> member.consumer.owned().equals(Set.of(new TopicPartition("ordeals", 0))));
+    }
+
+    @Test
+    void aLiveGroupConvertsInBothDirections() {
+        topicWith(1);
+        Member classic = join(GroupProtocol.COOPERATIVE_STICKY);
+        awaitShared(classic);
+        Member modern = join(GroupProtocol.CONSUMER);
+        awaitShared(classic, modern);
+        modern.node.pause();
+        awaitShared(classic);
+        assertEquals("classic", cluster.call(GroupCalls.list(SimpleCall.ANY)).value().get(0).type());
+        modern.node.resume();
+        cluster.stepUntil(() -> modern.told.contains("lost 2"));
+        awaitShared(classic, modern);
     }
 
     /** Counts the acknowledged batches. */
@@ -243,10 +357,14 @@ class GroupConsumerTest {
     /** A member that records its assignments and revocations. */
     private static final class Member implements GroupListener, FetchListener, CommitListener {
         private final List<String> told = new ArrayList<>();
+        private final Map<TopicPartition, ErrorCode> results = new TreeMap<>();
         private GroupConsumer consumer;
         private SimNode node;
         private int records;
         private int commits;
+        private int joins;
+        private boolean isSlow;
+        private Runnable revocation;
 
         /** The assignments and revocations, without rebalances that changed nothing. */
         private List<String> sorted() {
@@ -263,6 +381,20 @@ class GroupConsumerTest {
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
                 SortedSet<TopicPartition> added) {
             told.add("assigned " + owned.size() + " +" + added.size());
+        }
+
+        @Override
+        public void onJoining(GroupGeneration generation) {
+            joins++;
+        }
+
+        @Override
+        public void onRevoking(SortedSet<TopicPartition> partitions, Runnable done) {
+            if (isSlow) {
+                revocation = done;
+            } else {
+                done.run();
+            }
         }
 
         @Override
@@ -324,6 +456,7 @@ class GroupConsumerTest {
         @Override
         public void onResponse(SortedMap<TopicPartition, ErrorCode> results) {
             boolean all = results.values().stream().allMatch(error -> error == ErrorCode.NONE);
+            this.results.putAll(results);
             commits += all ? 1 : 0;
         }
 

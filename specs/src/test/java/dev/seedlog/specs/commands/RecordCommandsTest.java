@@ -135,6 +135,16 @@ class RecordCommandsTest {
     }
 
     @Test
+    void aGroupContinuesWithTheOtherProtocol() {
+        topicWith("converted", "a\nb\nc\n");
+        String modern = "converted -g converts --group-protocol consumer";
+        assertEquals("a\n", consume("converted -g converts -n 1"));
+        assertEquals("b\n", consume(modern + " -n 1"));
+        assertEquals("c\n", consume("converted -g converts -n 1"));
+        command().run("consume " + modern + " --until end").fails(ExitStatus.USAGE, "--until needs");
+    }
+
+    @Test
     void aRejectedRecordIsNeverReported() {
         cluster.createTopic(TopicSpec.named("small").config("max.message.bytes", "1000"));
         CommandRun run = command().input("fits\n" + "x".repeat(20_000) + "\n").run("produce small -o '%i\\n'");

@@ -57,6 +57,11 @@ public final class ConsumeCommand extends ClientCommand {
     @Option(names = {"-g", "--group"}, paramLabel = "GROUP", description = "Joins this consumer group.")
     private @Nullable String group;
 
+    @Option(names = "--group-protocol", paramLabel = "PROTOCOL", defaultValue = "classic",
+            description = "The protocol of the group member: classic, or consumer (KIP-848). Default: classic.")
+    @LateInit
+    private String groupProtocol;
+
     @Option(names = "--read-committed", description = "Leaves out the records of aborted and open transactions.")
     private boolean readCommitted;
 
@@ -79,6 +84,21 @@ public final class ConsumeCommand extends ClientCommand {
         if (group != null && !partitions.isEmpty()) {
             throw CommandFailure.usage("--group and --partitions exclude each other: the group assigns the partitions");
         }
+        if (!protocol().isClassic() && group == null) {
+            throw CommandFailure.usage("--group-protocol needs --group");
+        }
+        if (!protocol().isClassic() && until != null) {
+            throw CommandFailure.usage("--until needs --group-protocol classic: with the consumer protocol, a member"
+                    + " cannot know that it has all its partitions");
+        }
+    }
+
+    private GroupProtocol protocol() {
+        return switch (groupProtocol) {
+            case "classic" -> GroupProtocol.RANGE;
+            case "consumer" -> GroupProtocol.CONSUMER;
+            default -> throw CommandFailure.usage("--group-protocol must be classic or consumer");
+        };
     }
 
     @Override
@@ -92,7 +112,7 @@ public final class ConsumeCommand extends ClientCommand {
             until.resolve(session, chosen, readCommitted).forEach((partition, at) -> ends.put(partition, at.offset()));
         }
         GroupSettings membership = group == null ? null : new GroupSettings(group, null, SESSION_TIMEOUT_MS,
-                REBALANCE_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, GroupProtocol.RANGE, true, AUTO_COMMIT_INTERVAL_MS);
+                REBALANCE_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, protocol(), true, AUTO_COMMIT_INTERVAL_MS);
         RangeSettings settings = new RangeSettings(starts, ends, maxRecords, partitions.isEmpty() && until == null,
                 membership, session.timeout().toNanos());
         new ConsumeRun(session, settings, printer, this::warn).consume(readCommitted);

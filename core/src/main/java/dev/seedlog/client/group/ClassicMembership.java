@@ -1,0 +1,342 @@
+package dev.seedlog.client.group;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.ClusterClient;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.frame.ResponseHandler;
+import dev.seedlog.wire.message.HeartbeatResponse;
+import dev.seedlog.wire.message.JoinGroupResponse;
+import dev.seedlog.wire.message.SyncGroupResponse;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's side of the classic group protocol: it finds the coordinator, joins, syncs, sends heartbeats, and joins
+ * again after a rebalance. Responses to requests of an earlier round are ignored.
+ */
+final class ClassicMembership extends GroupMembership {
+
+    private final GroupSettings settings;
+    private final GroupRequests requests;
+    private final GroupLeader leader;
+    private final Timer heartbeat;
+    private final Timer retry;
+    private final long backoffNanos;
+    private @Nullable String protocolName;
+    private long round;
+    private boolean prepared;
+    private boolean isHeartbeatInFlight;
+    private boolean rejoin;
+
+    ClassicMembership(ShardEnv env, ClusterClient cluster, GroupSettings settings, Owner owner) {
+        super(env, cluster, settings.groupId(), owner);
+        this.settings = settings;
+        this.requests = new GroupRequests(settings);
+        this.backoffNanos = cluster.settings().minBackoffNanos();
+        this.leader = new GroupLeader(cluster, settings.protocol().assignor());
+        this.heartbeat = env.timers().create("heartbeat", this::sendHeartbeat);
+        this.retry = env.timers().create("join retry", this::advance);
+    }
+
+    @Override
+    void advance() {
+        if (leader.outdated()) {
+            leader.end();
+            rejoin = true;
+        }
+        if (state() == MemberState.STABLE && rejoin) {
+            become(MemberState.UNJOINED);
+        }
+        if (retry.armed() || state() != MemberState.UNJOINED && state() != MemberState.PREPARING) {
+            return;
+        }
+        if (coordinator() == null) {
+            return;
+        }
+        if (state() == MemberState.UNJOINED) {
+            prepared = false;
+            become(MemberState.PREPARING);
+            leader.end();
+            owner().autoCommit(this::prepare);
+        } else if (prepared) {
+            join();
+        }
+    }
+
+    @Override
+    void onSubscriptionChanged() {
+        rejoin();
+    }
+
+    @Override
+    void onCommitRejected(GroupGeneration sentIn, ErrorCode error) {
+        if (error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.ILLEGAL_GENERATION) {
+            fenced(sentIn, error);
+        } else if (error == ErrorCode.REBALANCE_IN_PROGRESS && generation().equals(sentIn)) {
+            rejoin();
+        }
+    }
+
+    /** A static member sends no LeaveGroup, since it may come back (KIP-345). */
+    @Override
+    void leave() {
+        ClientChannel channel = coordinator();
+        if (channel == null || generation().memberId().isEmpty() || settings.instanceId() != null) {
+            stop(ErrorCode.NONE);
+        } else {
+            leaveWith(channel, Api.LEAVE_GROUP, requests.leave(generation(), channel.version(Api.LEAVE_GROUP)));
+        }
+    }
+
+    @Override
+    void cancelPending() {
+        round++;
+        heartbeat.stop();
+        retry.stop();
+    }
+
+    /** An eager member revokes all partitions before it joins. */
+    private void prepare() {
+        if (state() == MemberState.PREPARING) {
+            if (!settings.protocol().cooperative()) {
+                owner().revoke(owner().owned());
+            }
+            prepared = true;
+            advance();
+        }
+    }
+
+    /** Joins again, because a rebalance is in progress or the subscription or the owned partitions changed. */
+    private void rejoin() {
+        rejoin = true;
+        advance();
+    }
+
+    /** Handles an error for a member that is not in generation {@code in}. */
+    private void fenced(GroupGeneration in, ErrorCode error) {
+        if (generation().equals(in) && !isClosing()) {
+            setGeneration(error == ErrorCode.UNKNOWN_MEMBER_ID ? GroupGeneration.NONE : generation().left());
+            round++;
+            heartbeat.stop();
+            become(MemberState.UNJOINED);
+            leader.end();
+            owner().lose(owner().owned());
+            advance();
+        }
+    }
+
+    private void retryLater() {
+        round++;
+        become(MemberState.UNJOINED);
+        retry.startIn(backoffNanos);
+    }
+
+    private void join() {
+        ClientChannel channel = requireNonNull(coordinator());
+        rejoin = false;
+        round++;
+        become(MemberState.JOINING);
+        heartbeat.stop();
+        ConsumerProtocol.Subscription subscription = new ConsumerProtocol.Subscription(
+                new TreeSet<>(owner().subscription().names()), owner().owned(), owner().ownedIn().id());
+        boolean sent = channel.send(Api.JOIN_GROUP, requests.join(generation(), subscription),
+                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new JoinReceiver(round));
+        if (!sent) {
+            retryLater();
+        }
+    }
+
+    private void joined(JoinGroupResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
+        switch (error) {
+            case NONE -> {
+                setGeneration(new GroupGeneration(response.generationId(), response.memberId()));
+                protocolName = response.protocolName();
+                become(MemberState.SYNCING);
+                sync(response);
+            }
+            case MEMBER_ID_REQUIRED -> {
+                setGeneration(new GroupGeneration(GroupGeneration.NO_GENERATION, response.memberId()));
+                become(MemberState.UNJOINED);
+                advance();
+            }
+            default -> failed(error);
+        }
+    }
+
+    private void sync(JoinGroupResponse response) {
+        SortedMap<String, BufferSlice> assignments = new TreeMap<>();
+        if (response.leader().equals(generation().memberId()) && !response.skipAssignment()) {
+            SortedMap<String, ConsumerProtocol.Subscription> members = new TreeMap<>();
+            response.members().forEach(member -> members.put(member.memberId(),
+                    ConsumerProtocol.subscription(member.metadata())));
+            assignments.putAll(leader.divide(members));
+        }
+        ClientChannel channel = coordinator();
+        boolean sent = channel != null && channel.send(Api.SYNC_GROUP,
+                requests.sync(generation(), protocolName, assignments, channel.version(Api.SYNC_GROUP)),
+                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new SyncReceiver(round));
+        if (!sent) {
+            retryLater();
+        }
+    }
+
+    private void synced(SyncGroupResponse response) {
+        ErrorCode error = ErrorCode.forCode(response.errorCode());
+        if (error != ErrorCode.NONE) {
+            failed(error);
+            return;
+        }
+        SortedSet<TopicPartition> assigned = ConsumerProtocol.assignment(response.assignment());
+        become(MemberState.STABLE);
+        heartbeat.startIn(Nanos.ofMillis(settings.heartbeatIntervalMs()));
+        SortedSet<TopicPartition> revoked = owner().owned();
+        revoked.removeAll(assigned);
+        owner().revoke(revoked);
+        assigned.removeAll(owner().owned());
+        owner().assign(assigned);
+        // Revoked partitions are assigned to others in the next generation.
+        rejoin |= !revoked.isEmpty();
+        advance();
+    }
+
+    /** Handles an error of JoinGroup or SyncGroup. */
+    private void failed(ErrorCode error) {
+        switch (error) {
+            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> fenced(generation(), error);
+            case REBALANCE_IN_PROGRESS -> {
+                round++;
+                become(MemberState.UNJOINED);
+                advance();
+            }
+            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE -> {
+                forgetCoordinator();
+                retryLater();
+            }
+            default -> {
+                if (error.isRetriable() || error == ErrorCode.UNKNOWN_SERVER_ERROR) {
+                    retryLater();
+                } else {
+                    stop(error);
+                }
+            }
+        }
+    }
+
+    private void sendHeartbeat() {
+        boolean due = generation().known() && (state() == MemberState.STABLE || state() == MemberState.UNJOINED
+                || state() == MemberState.PREPARING);
+        if (!due) {
+            return;
+        }
+        heartbeat.startIn(Nanos.ofMillis(settings.heartbeatIntervalMs()));
+        ClientChannel channel = coordinator();
+        if (!isHeartbeatInFlight && channel != null) {
+            isHeartbeatInFlight =
+                    channel.send(Api.HEARTBEAT, requests.heartbeat(generation()), new HeartbeatReceiver(generation()));
+        }
+    }
+
+    private void onHeartbeatResponse(GroupGeneration in, ErrorCode error) {
+        switch (error) {
+            case NONE -> {
+                // The next heartbeat is due after a whole interval.
+            }
+            case REBALANCE_IN_PROGRESS -> {
+                if (generation().equals(in)) {
+                    rejoin();
+                }
+            }
+            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> fenced(in, error);
+            case FENCED_INSTANCE_ID, GROUP_AUTHORIZATION_FAILED -> stop(error);
+            default -> forgetCoordinator();
+        }
+    }
+
+    /** Handles the JoinGroup response. */
+    private final class JoinReceiver implements ResponseHandler {
+        private final long askedIn;
+
+        private JoinReceiver(long askedIn) {
+            this.askedIn = askedIn;
+        }
+
+        @Override
+        public void onResponse(WireReader body, short version) {
+            JoinGroupResponse response = JoinGroupResponse.read(body, version);
+            if (askedIn == round) {
+                joined(response);
+            }
+        }
+
+        @Override
+        public void onLost(CloseReason why) {
+            forgetCoordinator();
+            if (askedIn == round) {
+                retryLater();
+            }
+        }
+    }
+
+    /** Handles the SyncGroup response. */
+    private final class SyncReceiver implements ResponseHandler {
+        private final long askedIn;
+
+        private SyncReceiver(long askedIn) {
+            this.askedIn = askedIn;
+        }
+
+        @Override
+        public void onResponse(WireReader body, short version) {
+            SyncGroupResponse response = SyncGroupResponse.read(body, version);
+            if (askedIn == round) {
+                synced(response);
+            }
+        }
+
+        @Override
+        public void onLost(CloseReason why) {
+            forgetCoordinator();
+            if (askedIn == round) {
+                retryLater();
+            }
+        }
+    }
+
+    /** Handles the Heartbeat response. */
+    private final class HeartbeatReceiver implements ResponseHandler {
+        private final GroupGeneration sentIn;
+
+        private HeartbeatReceiver(GroupGeneration sentIn) {
+            this.sentIn = sentIn;
+        }
+
+        @Override
+        public void onResponse(WireReader body, short version) {
+            ErrorCode error = ErrorCode.forCode(HeartbeatResponse.read(body, version).errorCode());
+            isHeartbeatInFlight = false;
+            if (!isClosing()) {
+                onHeartbeatResponse(sentIn, error);
+            }
+        }
+
+        @Override
+        public void onLost(CloseReason why) {
+            isHeartbeatInFlight = false;
+            forgetCoordinator();
+        }
+    }
+}
