@@ -38,6 +38,8 @@ public final class Extras {
     public static final String COMMIT_FROM = "commit-from";
     /** The group for which a transaction commits offsets. */
     public static final String GROUP = "group";
+    /** Marks partitions that a group member has lost instead of revoking them: others may already have them. */
+    public static final String LOST = "lost?";
     /** The offsets that a transaction consumed for its group: {@code {key [first-offset next-offset]}}. */
     public static final String CONSUMED = "consumed";
     /** The {@link #ERROR} of a poll that failed with OFFSET_OUT_OF_RANGE. */

@@ -40,6 +40,10 @@ public record F(String name) {
     public static final F ENQUEUE = new F("enqueue");
     /** Removes a value from a queue: nothing, then {@link OpValue.Num}. */
     public static final F DEQUEUE = new F("dequeue");
+    /** A member begins to join with the consumer protocol (KIP-848): {@link OpValue.Membership}. */
+    public static final F GROUP_JOIN = new F("group-join");
+    /** A heartbeat of that protocol, recorded only if it got no response: {@link OpValue.Membership}. */
+    public static final F GROUP_HEARTBEAT = new F("group-heartbeat");
     /** A group member gets its partitions in a generation: {@link OpValue.Membership}. */
     public static final F GROUP_ASSIGN = new F("group-assign");
     /** A group member gives up partitions, or has lost them: {@link OpValue.Membership}. */
@@ -72,8 +76,8 @@ public record F(String name) {
 
     static {
         for (F f : new F[] {SEND, POLL, TXN, ASSIGN, SUBSCRIBE, CRASH, DEBUG_TOPIC_PARTITIONS, LIST_OFFSETS,
-            DELETE_RECORDS, READ, WRITE, CAS, ADD, ENQUEUE, DEQUEUE, GROUP_ASSIGN, GROUP_REVOKE, COMMIT,
-            FETCH_COMMITTED, RESET_OFFSETS, DELETE_GROUP, HISTORY_BEGIN, HISTORY_END,
+            DELETE_RECORDS, READ, WRITE, CAS, ADD, ENQUEUE, DEQUEUE, GROUP_JOIN, GROUP_HEARTBEAT, GROUP_ASSIGN,
+            GROUP_REVOKE, COMMIT, FETCH_COMMITTED, RESET_OFFSETS, DELETE_GROUP, HISTORY_BEGIN, HISTORY_END,
             KEY_PROFILE, PRODUCER_PROFILE, BEYOND_BUDGET, VIOLATION, HEAL}) {
             NAMED.put(f.name, f);
         }

@@ -70,7 +70,8 @@ public final class HistoryChecker implements OpSink {
                 partitions.accept(op);
                 transactions.accept(op);
             }
-            case "group-assign", "group-revoke", "delete-group", "commit", "fetch-committed", "reset-offsets" -> {
+            case "group-join", "group-heartbeat", "group-assign", "group-revoke", "delete-group", "commit",
+                    "fetch-committed", "reset-offsets" -> {
                 kinds.add("groups");
                 transactions.accept(op);
                 if (op.type() != OpType.INFO) {

@@ -41,7 +41,7 @@ final class ValueDecoder {
             case "write", "add", "enqueue" -> num(value);
             case "dequeue" -> value == null ? OpValue.NIL : num(value);
             case "cas" -> cas(value);
-            case "group-assign", "group-revoke", "delete-group" -> membership(value);
+            case "group-join", "group-heartbeat", "group-assign", "group-revoke", "delete-group" -> membership(value);
             case "commit", "fetch-committed", "reset-offsets" -> offsets(value);
             default -> throw new BadShapeException(f.isKnown() ? "only the nemesis may say :" + f
                     : "the :f :" + f + " is unknown");

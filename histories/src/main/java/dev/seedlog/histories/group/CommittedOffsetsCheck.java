@@ -99,12 +99,13 @@ final class CommittedOffsetsCheck {
      * Checks an offset that the group returned.
      *
      * @param askedAt the earliest time at which the request may have been sent
+     * @param committedBy commits of members that completed before this time precede the request
      * @param invokedAt the time of the invocation in the history
      */
-    void fetched(long offset, long askedAt, long invokedAt, long index) {
+    void fetched(long offset, long askedAt, long committedBy, long invokedAt, long index) {
         OffsetWrite newest = null;
         for (OffsetWrite write : writes) {
-            boolean settled = write.returnedAt() < (write.byMember() ? invokedAt : askedAt);
+            boolean settled = write.returnedAt() < (write.byMember() ? committedBy : askedAt);
             if (settled && (newest == null || newest.invokedAt() < write.invokedAt())) {
                 newest = write;
             }

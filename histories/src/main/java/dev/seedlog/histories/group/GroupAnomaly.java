@@ -3,11 +3,11 @@ package dev.seedlog.histories.group;
 /** The anomalies of consumer groups. */
 public final class GroupAnomaly {
 
-    /** Two members own a partition in the same generation. */
+    /** Two members own a partition in the same generation, or with the consumer protocol at the same time. */
     public static final String OVERLAP = "group-overlap";
-    /** The generation of a member decreased. */
+    /** The generation or epoch of a member decreased. */
     public static final String NONMONOTONIC_GENERATION = "nonmonotonic-generation";
-    /** An offset commit of an old generation succeeded after a member had joined a later one. */
+    /** An offset commit succeeded with an old generation, or with an old epoch for a revoked partition. */
     public static final String STALE_COMMIT = "stale-commit";
     /** A committed offset decreased without a reset. */
     public static final String NONMONOTONIC_COMMIT = "nonmonotonic-commit";

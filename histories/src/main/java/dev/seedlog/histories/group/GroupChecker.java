@@ -1,5 +1,6 @@
 package dev.seedlog.histories.group;
 
+import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks consumer groups of the classic protocol:
@@ -23,6 +25,9 @@ import java.util.TreeMap;
  * late;
  * <li>OffsetFetch returns an offset that may have been the last committed one.
  * </ul>
+ *
+ * <p>After the first :group-join, a group has members with epochs of their own. {@link EpochOwnership} then replaces
+ * the first three checks, and offsets only have to increase from one proven owner to the next.
  *
  * <p>A member reports its partitions with :group-assign and gives them up with :group-revoke. Generations begin again
  * after a group was deleted. When faults exceed the budget, a coordinator may lose its data, so groups are not checked
@@ -38,17 +43,26 @@ public final class GroupChecker implements OpSink {
     /** The known state of a group. */
     private static final class Group {
         private final GroupLife life;
+        private final EpochOwnership epochs;
         private final Map<Long, CommittedOffsetsCheck> offsets = new TreeMap<>();
         /** Deletions that may still take effect. They may also delete offsets that are committed in the meantime. */
         private final List<Open> deletions = new ArrayList<>();
+        /** Whether a member has ever tried to join with the consumer protocol. */
+        private boolean hasEpochs;
 
         private Group(String name, Violations violations) {
             life = new GroupLife(name, violations);
+            epochs = new EpochOwnership(name, violations);
         }
     }
 
     /** An open operation with the offsets that it commits. A commit may already have an old generation. */
-    private record Open(Op op, Map<Long, OffsetWrite> writes, long overtakenAt) {
+    private record Open(Op op, Map<Long, OffsetWrite> writes, long overtakenAt,
+            EpochOwnership.@Nullable Commit byEpoch) {
+
+        private Open(Op op) {
+            this(op, new TreeMap<>(), -1, null);
+        }
 
         private void deletes(long key, CommittedOffsetsCheck offsets) {
             writes.put(key, offsets.begin(new OffsetWrite(OffsetWrite.NOTHING, OffsetWrite.NEW_LIFE, false,
@@ -105,27 +119,40 @@ public final class GroupChecker implements OpSink {
     }
 
     private Open begin(Op op) {
-        Map<Long, OffsetWrite> writes = new TreeMap<>();
+        Open began = new Open(op);
         if (op.value() instanceof OpValue.Offsets asked) {
-            boolean commit = op.f().equals(F.COMMIT);
-            if (asked.offsets() != null && (commit || op.f().equals(F.RESET_OFFSETS))) {
-                for (int i = 0; i < asked.keys().size(); i++) {
-                    writes.put(asked.keys().get(i), offsets(asked.group(), asked.keys().get(i)).begin(new OffsetWrite(
-                            asked.offsets().get(i), asked.generation(), commit, op.index())));
-                }
-            }
-            return new Open(op, writes, commit
-                    ? group(asked.group()).life.overtakenAt(asked.member(), asked.generation()) : -1);
+            return op.f().equals(F.FETCH_COMMITTED) ? began : beginWrites(op, asked);
         }
-        if (op.f().equals(F.DELETE_GROUP) && op.value() instanceof OpValue.Membership asked) {
-            Group group = group(asked.group());
+        OpValue.Membership asked = (OpValue.Membership) op.value();
+        Group group = group(asked.group());
+        if (op.f().equals(F.DELETE_GROUP)) {
             group.life.begin();
-            Open deletion = new Open(op, writes, -1);
-            group.offsets.forEach(deletion::deletes);
-            group.deletions.add(deletion);
-            return deletion;
+            group.offsets.forEach(began::deletes);
+            group.deletions.add(began);
+        } else if (op.f().equals(F.GROUP_JOIN)) {
+            group.hasEpochs = true;
+            group.epochs.joining(asked.member());
+        } else if (op.f().equals(F.GROUP_HEARTBEAT)) {
+            group.epochs.heartbeatLost(asked.member());
         }
-        return new Open(op, writes, -1);
+        return began;
+    }
+
+    private Open beginWrites(Op op, OpValue.Offsets asked) {
+        Group group = group(asked.group());
+        boolean commit = op.f().equals(F.COMMIT);
+        EpochOwnership.Commit byEpoch = commit && group.hasEpochs ? group.epochs.committing(asked, op.index()) : null;
+        Map<Long, OffsetWrite> writes = new TreeMap<>();
+        for (int i = 0; asked.offsets() != null && i < asked.keys().size(); i++) {
+            long key = asked.keys().get(i);
+            long offset = asked.offsets().get(i);
+            // Epochs do not order the commits of different members.
+            OffsetWrite write = byEpoch == null ? new OffsetWrite(offset, asked.generation(), commit, op.index())
+                    : new OffsetWrite(offset, -1, byEpoch.isOfOwner(key), op.index());
+            writes.put(key, offsets(asked.group(), key).begin(write));
+        }
+        return new Open(op, writes,
+                commit && byEpoch == null ? group.life.overtakenAt(asked.member(), asked.generation()) : -1, byEpoch);
     }
 
     private void complete(Open began, Op op) {
@@ -137,7 +164,9 @@ public final class GroupChecker implements OpSink {
             } else {
                 List<Long> done = new ArrayList<>(value.keys());
                 settle(value.group(), began, op, done);
-                if (op.type() == OpType.OK && began.overtakenAt >= 0) {
+                if (op.type() == OpType.OK && began.byEpoch != null) {
+                    began.byEpoch.succeeded(done, op.index());
+                } else if (op.type() == OpType.OK && began.overtakenAt >= 0) {
                     violations.add(GroupAnomaly.STALE_COMMIT, Violation.NO_KEY, "a commit of generation "
                             + value.generation() + " of group " + value.group() + " succeeded, which began after a "
                             + "later one was joined", began.overtakenAt, began.op.index(), op.index());
@@ -157,8 +186,12 @@ public final class GroupChecker implements OpSink {
             settle(value.group(), began, op, List.copyOf(began.writes.keySet()));
         } else if (op.type() == OpType.OK && value.keys() != null) {
             if (op.f().equals(F.GROUP_ASSIGN)) {
-                life.assigned(value, op.process(), op.index());
-            } else {
+                group.epochs.assigned(value, op.index());
+                if (!group.hasEpochs) {
+                    life.assigned(value, op.process(), op.index());
+                }
+            } else if (op.f().equals(F.GROUP_REVOKE)) {
+                group.epochs.revoked(value, op.extras().flag(Extras.LOST), op.index());
                 life.revoked(value);
             }
         }
@@ -178,13 +211,16 @@ public final class GroupChecker implements OpSink {
         if (op.type() != OpType.OK || value.offsets() == null) {
             return;
         }
-        long assignedAt = group(value.group()).life.assignedAt(value.member(), value.generation());
-        // The member may have sent the request before its invocation was recorded, but not before it got its
-        // generation.
-        long askedAt = value.member().isEmpty() ? began.op.index() : assignedAt;
+        Group group = group(value.group());
+        long invokedAt = began.op.index();
         for (int i = 0; i < value.keys().size(); i++) {
-            offsets(value.group(), value.keys().get(i)).fetched(value.offsets().get(i), askedAt, began.op.index(),
-                    op.index());
+            long key = value.keys().get(i);
+            // The member may have sent the request before its invocation was recorded, but not before its assignment.
+            long assignedAt = group.hasEpochs ? group.epochs.assignedAt(value.member(), key)
+                    : group.life.assignedAt(value.member(), value.generation());
+            long askedAt = value.member().isEmpty() ? invokedAt : assignedAt;
+            offsets(value.group(), key).fetched(value.offsets().get(i), askedAt, group.hasEpochs ? askedAt : invokedAt,
+                    invokedAt, op.index());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Checks consumer groups: the owners of partitions in each generation, and the committed offsets. */
+/** Checks consumer groups: the owners of partitions in each generation or epoch, and the committed offsets. */
 @NullMarked
 package dev.seedlog.histories.group;
 

@@ -15,6 +15,8 @@ class GroupCheckerTest {
     private static final String A_1 = assigned(0, "a", 1, "0");
     private static final String B_1 = assigned(1, "b", 1, "1");
     private static final String B_2 = assigned(1, "b", 2, "0");
+    private static final String JOIN_A = joined(0, "a");
+    private static final String JOIN_B = joined(1, "b");
 
     private static List<Violation> violations(String... lines) {
         GroupChecker checker = new GroupChecker();
@@ -167,6 +169,89 @@ class GroupCheckerTest {
         shows("uncommitted-offset", A_1, commit(0, "invoke", "a", 1, 6), commit(0, "fail", "a", 1, 6),
                 fetched(1, "b", 2, "6"));
         shows("uncommitted-offset", fetched(1, "b", 2, "0"));
+    }
+
+    private static String joined(int process, String member) {
+        return process + " group-join " + withoutEpoch(member) + " -> " + withoutEpoch(member);
+    }
+
+    private static String withoutEpoch(String member) {
+        return "{:group \"g\", :member \"" + member + "\", :keys []}";
+    }
+
+    private static String heartbeatLost(String type, String member) {
+        return "7 " + type + " group-heartbeat " + withoutEpoch(member);
+    }
+
+    @Test
+    void twoUnfencedMembersNeverOwnAPartitionAtOnce() {
+        String[] lines = {JOIN_A, JOIN_B, A_1, B_2, commit(0, "ok", "a", 1, 5), commit(1, "ok", "b", 2, 5)};
+        shows("group-overlap", lines);
+        lines[1] = joined(2, "c");
+        shows("group-overlap", lines);
+        // The old owner may have been fenced, or the new one before its assignment arrived.
+        valid(JOIN_A, JOIN_B, A_1, commit(0, "ok", "a", 1, 5), B_2, commit(1, "ok", "b", 2, 5));
+        valid(JOIN_A, JOIN_B, A_1, B_2, commit(0, "ok", "a", 1, 5));
+        valid(JOIN_A, JOIN_B, A_1, revoked(0, "a", 1, "0"), B_2, commit(0, "ok", "a", 1, 5),
+                commit(1, "ok", "b", 2, 5));
+    }
+
+    @Test
+    void anEpochSaysNothingAboutOtherMembers() {
+        valid(JOIN_A, JOIN_B, A_1, assigned(1, "b", 2, "1"), commit(0, "ok", "a", 1, 5));
+        valid(JOIN_A, JOIN_B, A_1, assigned(1, "b", 1, "0"));
+    }
+
+    @Test
+    void aLateHeartbeatMayReleaseALaterPartition() {
+        String sent = heartbeatLost("invoke", "a");
+        String lost = heartbeatLost("info", "a");
+        valid(JOIN_A, JOIN_B, sent, lost, A_1, B_2, commit(0, "ok", "a", 1, 5), commit(1, "ok", "b", 2, 4));
+        shows("group-overlap", JOIN_A, JOIN_B, A_1, sent, lost, B_2, commit(0, "ok", "a", 1, 5),
+                commit(1, "ok", "b", 2, 5));
+    }
+
+    @Test
+    void aFencedClassicMemberMayJoinAgainUnderItsId() {
+        valid(JOIN_B, A_1, B_2, commit(1, "ok", "b", 2, 9), revoked(1, "b", 2, "0"), commit(0, "ok", "a", 3, 5),
+                assigned(0, "a", 3, "0"), commit(0, "ok", "a", 3, 5));
+    }
+
+    @Test
+    void anEpochDecreasesOnlyWithAJoin() {
+        shows("nonmonotonic-generation", JOIN_B, B_2, B_1);
+        valid(JOIN_B, B_2, JOIN_B, B_1);
+    }
+
+    @Test
+    void anOldEpochCommitsNoRevokedPartition() {
+        String revoked = revoked(0, "a", 1, "0");
+        String next = assigned(0, "a", 2, "1");
+        shows("stale-commit", JOIN_A, A_1, revoked, next, commit(0, "ok", "a", 1, 5));
+        valid(JOIN_A, A_1, revoked, next, commit(0, "ok", "a", 2, 5));
+        valid(JOIN_A, A_1, revoked, commit(0, "ok", "a", 1, 5), next);
+        valid(JOIN_A, A_1, assigned(0, "a", 2, "0"), commit(0, "ok", "a", 1, 5));
+        valid(JOIN_A, A_1, revoked + " | :lost? true", next, commit(0, "ok", "a", 1, 5));
+    }
+
+    @Test
+    void offsetsSurviveAConversion() {
+        String[] lines = {A_1, commit(0, "ok", "a", 1, 5), revoked(0, "a", 1, "0"), JOIN_B, B_2,
+            fetched(1, "b", 2, "5"), commit(1, "ok", "b", 2, 6)};
+        valid(lines);
+        lines[6] = commit(1, "ok", "b", 2, 4);
+        shows("nonmonotonic-commit", lines);
+        lines[6] = fetched(1, "b", 2, "nil");
+        shows("lost-commit", lines);
+    }
+
+    @Test
+    void aCommitWithUnknownOutcomeMayApplyInALaterEpoch() {
+        String[] lines = {JOIN_A, JOIN_B, A_1, commit(5, "invoke", "a", 1, 3), commit(5, "info", "a", 1, 3),
+            assigned(0, "a", 2, "0"), commit(0, "ok", "a", 2, 5), assigned(1, "b", 3, "0"), fetched(1, "b", 3, "3")};
+        valid(lines);
+        lines[4] = commit(5, "fail", "a", 1, 3);
+        shows("uncommitted-offset", lines);
     }
 
     @Test
