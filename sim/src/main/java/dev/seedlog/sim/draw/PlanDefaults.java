@@ -19,6 +19,7 @@ import dev.seedlog.sim.workload.plan.ClientKind;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
+import dev.seedlog.sim.workload.plan.MemberBehavior;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
@@ -87,7 +88,8 @@ public final class PlanDefaults {
         long endMs = faults.stream()
                 .mapToLong(fault -> fault instanceof Fault.Scheduled at ? (long) at.atMs() + at.durationMs() : 0)
                 .max().orElse(0);
-        return RunSettings.of(Map.of(
+        Map<String, String> node = new TreeMap<>(GroupProtocolDraw.timeouts(6_000, 1_000));
+        node.putAll(Map.of(
                 RunSettings.SHARDS, "1",
                 "offsets.topic.num.partitions", "1",
                 "transaction.state.log.num.partitions", "1",
@@ -97,7 +99,8 @@ public final class PlanDefaults {
                 "log.initial.task.delay.ms", "100",
                 // Clocks jump by hours, and only the scrubber finds damage that no client reads.
                 "log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE),
-                "seedlog.scrub.pause.ms", "20000")).withDurationNanos(Nanos.ofMillis(endMs + AFTER_FAULTS_MS));
+                "seedlog.scrub.pause.ms", "20000"));
+        return RunSettings.of(node).withDurationNanos(Nanos.ofMillis(endMs + AFTER_FAULTS_MS));
     }
 
     /** A topic with two partitions, whose segments roll every few seconds. */
@@ -127,7 +130,8 @@ public final class PlanDefaults {
             case PRODUCER -> new ProducerPlan(client, SENDING, topics, List.of(Compression.NONE),
                     new ProducerPlan.Sizes(5, 100, true), Nanos.ofMillis(100), 10);
             case CONSUMER -> new ConsumerPlan(client, FETCHING, topics, Fault.CERTAIN_PERMILLE, true, 0);
-            case MEMBER -> new MemberPlan(client, FETCHING, group("group-0"), topics, 0, PAUSE_NANOS);
+            case MEMBER -> new MemberPlan(client, FETCHING, group("group-0"), topics, 0, PAUSE_NANOS,
+                    MemberBehavior.STEADY);
             case WRITER ->
                     new TransactionPlan.Writer(client, SENDING, transaction(id), "transactions", 10, PAUSE_NANOS);
             case PIPELINE -> new TransactionPlan.Pipeline(client, new ConsumeTransformProduce.Settings(

@@ -64,7 +64,7 @@ public final class SwarmDraw {
         FaultMix mix = ClusterDraw.faults(root.fork("disks of voters"), draw.faults(world), topology);
         Plan plan = BudgetDraw.draw(root.fork("budget"), Plan.idle(topology, settings, seed), mix);
         plan = plan.withSettings(drawTuning(root, plan, mix, shards));
-        plan = plan.withWorkload(drawWorkload(root, plan));
+        plan = GroupProtocolDraw.applyTo(plan.withWorkload(drawWorkload(root, plan)), root.fork("group protocols"));
         plan = plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
         return WindowDraw.addTo(plan, root.fork("windows"));
     }

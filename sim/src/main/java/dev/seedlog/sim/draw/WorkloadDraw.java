@@ -14,6 +14,7 @@ import dev.seedlog.sim.workload.plan.AdminAction;
 import dev.seedlog.sim.workload.plan.AdminPlan;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
+import dev.seedlog.sim.workload.plan.MemberBehavior;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
@@ -192,7 +193,8 @@ public final class WorkloadDraw {
                     fromEarliest, autoCommitMs);
             members.add(new MemberPlan(client(name + "-member-" + i, versions), fetching, settings, read,
                     chance(60) ? SECOND * between(8, 40) : 0, autoCommitMs == 0 || chance(30)
-                            ? MILLI * pick(300, 2_000, 6_000) : 0));
+                            ? MILLI * pick(300, 2_000, 6_000) : 0,
+                    MemberBehavior.STEADY));
         }
         return members;
     }

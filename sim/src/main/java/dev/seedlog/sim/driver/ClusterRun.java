@@ -1,6 +1,7 @@
 package dev.seedlog.sim.driver;
 
 import dev.seedlog.base.InvariantViolation;
+import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.ClusterChanges;
@@ -76,6 +77,10 @@ final class ClusterRun {
         // The timeline takes these from the committed metadata, because a controller may die before it reports them.
         if (!(event instanceof MetadataChange.OfBroker || event instanceof MetadataChange.OfPartition)) {
             add(node, event);
+        }
+        if (event instanceof CoordinatorEvent.Converted converted) {
+            totals.add(converted.type().equals("classic") ? Totals.Count.GROUPS_DOWNGRADED
+                    : Totals.Count.GROUPS_UPGRADED, 1);
         }
         nemesis.onEvent(node, event);
         if (hasFaults && event instanceof MachineEvent.End) {

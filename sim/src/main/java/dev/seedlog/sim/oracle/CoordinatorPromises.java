@@ -11,6 +11,8 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.AddOffsetsToTxnRequest;
 import dev.seedlog.wire.message.AddPartitionsToTxnRequest;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.EndTxnResponse;
 import dev.seedlog.wire.message.InitProducerIdRequest;
@@ -37,7 +39,7 @@ record CoordinatorPromises(MetadataImage metadata, Consumer<Promise> found) {
 
     static final Set<Api> APIS = Set.of(Api.INIT_PRODUCER_ID, Api.ADD_PARTITIONS_TO_TXN, Api.ADD_OFFSETS_TO_TXN,
             Api.END_TXN, Api.WRITE_TXN_MARKERS, Api.OFFSET_COMMIT, Api.TXN_OFFSET_COMMIT, Api.OFFSET_FETCH,
-            Api.SYNC_GROUP);
+            Api.SYNC_GROUP, Api.CONSUMER_GROUP_HEARTBEAT);
 
     /** Reads a request of a node. */
     void inRequest(WireMessage request) {
@@ -81,6 +83,10 @@ record CoordinatorPromises(MetadataImage metadata, Consumer<Promise> found) {
         Map<TopicPartition, Long> offsets = new TreeMap<>();
         if (request instanceof SyncGroupRequest sync) {
             found.accept(Promise.assignment(Subject.group(sync.groupId()), sync.generationId()));
+        } else if (request instanceof ConsumerGroupHeartbeatRequest heartbeat
+                && response instanceof ConsumerGroupHeartbeatResponse member && member.memberEpoch() > 0) {
+            found.accept(
+                    Promise.memberEpoch(Subject.group(heartbeat.groupId()), member.memberId(), member.memberEpoch()));
         } else if (request instanceof OffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions().forEach(each -> offsets.put(
                     new TopicPartition(nameOf(topic.topicId(), topic.name()), each.partitionIndex()),

@@ -7,6 +7,7 @@ import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.txn.TransactionState;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fact that a coordinator states in a message. A committed record must state the same, or a failover could undo it.
@@ -40,6 +41,10 @@ record Promise(Subject subject, String fact) {
         return new Promise(group, "the assignment for generation " + generation);
     }
 
+    static Promise memberEpoch(Subject group, @Nullable String memberId, int epoch) {
+        return new Promise(group, "epoch " + epoch + " of member " + memberId);
+    }
+
     /** The promises that a committed record keeps. */
     static List<Promise> keptBy(Event event) {
         List<Promise> kept = new ArrayList<>();
@@ -55,6 +60,10 @@ record Promise(Subject subject, String fact) {
             kept.add(offset(commit.subject(), commit.partition(), commit.offset()));
         } else if (event instanceof RecordEvent.Assigned assigned) {
             kept.add(assignment(assigned.subject(), assigned.generation()));
+        } else if (event instanceof RecordEvent.MemberEpoch member) {
+            // SyncGroup returns the epoch of a classic member as its generation.
+            kept.add(assignment(member.subject(), member.epoch()));
+            kept.add(memberEpoch(member.subject(), member.memberId(), member.epoch()));
         }
         return kept;
     }

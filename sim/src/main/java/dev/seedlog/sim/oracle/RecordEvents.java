@@ -21,14 +21,20 @@ import dev.seedlog.txn.TransactionRecordCodec;
 import dev.seedlog.wire.UnsupportedVersionException;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
+import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
+import dev.seedlog.wire.coordinator.ConsumerGroupMemberMetadataKey;
+import dev.seedlog.wire.coordinator.ConsumerGroupMemberMetadataValue;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import dev.seedlog.wire.message.ConsumerProtocolAssignment;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +48,9 @@ final class RecordEvents implements ReplicaWatch.Observer {
     private final TransactionRecordCodec transactions = new TransactionRecordCodec();
     /** The transactional ids by producer id. */
     private final Map<Long, String> transactionalIds = new HashMap<>();
+    /** The client ids of the members of consumer groups, by member id. */
+    private final Map<String, String> clientIds = new HashMap<>();
+    private final Set<Event> memberEpochs = new HashSet<>();
     /** The last record with an event, by topic id and partition. */
     private final Map<Map.Entry<Uuid, TopicPartition>, Position> positions = new HashMap<>();
 
@@ -113,7 +122,7 @@ final class RecordEvents implements ReplicaWatch.Observer {
                 List.copyOf(transaction.partitions()));
     }
 
-    private static @Nullable Event group(@Nullable GroupRecord record, RecordReader stored) {
+    private @Nullable Event group(@Nullable GroupRecord record, RecordReader stored) {
         if (record != null && record.key() instanceof OffsetCommitKey key && !key.topic().isEmpty()) {
             TopicPartition partition = new TopicPartition(key.topic(), key.partition());
             return record.value() instanceof OffsetCommitValue value
@@ -124,6 +133,19 @@ final class RecordEvents implements ReplicaWatch.Observer {
         if (record != null && record.key() instanceof GroupMetadataKey key) {
             return record.value() instanceof GroupMetadataValue value ? assigned(key.group(), value)
                     : new Note(Subject.group(key.group()), "deleted");
+        }
+        return record == null ? null : member(record);
+    }
+
+    private @Nullable Event member(GroupRecord record) {
+        if (record.key() instanceof ConsumerGroupMemberMetadataKey key
+                && record.value() instanceof ConsumerGroupMemberMetadataValue member) {
+            clientIds.put(key.memberId(), member.clientId());
+        } else if (record.key() instanceof ConsumerGroupCurrentMemberAssignmentKey key
+                && record.value() instanceof ConsumerGroupCurrentMemberAssignmentValue current) {
+            Event event = new RecordEvent.MemberEpoch(Subject.group(key.groupId()), key.memberId(),
+                    clientIds.getOrDefault(key.memberId(), ""), current.memberEpoch());
+            return memberEpochs.add(event) ? event : null;
         }
         return null;
     }

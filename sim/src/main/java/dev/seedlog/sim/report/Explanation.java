@@ -17,6 +17,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the events that may explain a violation: those of its subject, of what that depends on, and of the nodes while
@@ -96,8 +97,10 @@ final class Explanation {
                 || scope.includes(Subject.of(commit.partition())));
         addCoordinator(group);
         // The id of a client is the name of its machine.
-        index.of(group, RecordEvent.Assigned.class).flatMap(assigned -> assigned.shares().stream())
-                .map(RecordEvent.Assigned.Share::clientId).distinct()
+        Stream<String> ofClassic = index.of(group, RecordEvent.Assigned.class)
+                .flatMap(assigned -> assigned.shares().stream()).map(RecordEvent.Assigned.Share::clientId);
+        Stream.concat(ofClassic, index.of(group, RecordEvent.MemberEpoch.class).map(RecordEvent.MemberEpoch::clientId))
+                .distinct()
                 .forEach(member -> roles.add((node, nanos) -> node.equals(member)));
         if (index.of(group, RecordEvent.OffsetCommitted.class).anyMatch(commit -> commit.producer() != null)) {
             index.coordinatorPartition(group).stream().flatMap(index::writersOf).forEach(this::addTransactions);

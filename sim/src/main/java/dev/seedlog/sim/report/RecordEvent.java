@@ -46,6 +46,14 @@ public sealed interface RecordEvent extends Event.Summarized {
         }
     }
 
+    /** A new epoch of a member in a consumer group (KIP-848). The coordinator reports its partitions. */
+    record MemberEpoch(Subject subject, String memberId, String clientId, int epoch) implements RecordEvent {
+        @Override
+        public String summary() {
+            return "stored epoch " + epoch + " of member " + memberId + " (" + clientId + ")";
+        }
+    }
+
     /** The assignment of a generation of a group. */
     record Assigned(Subject subject, int generation, List<Share> shares) implements RecordEvent {
 

@@ -48,6 +48,28 @@ public final class Totals {
         ASSIGNMENTS("group assignments"),
         /** Offset commits of group members. */
         COMMITS("offset commits"),
+        /** Joins with the consumer protocol (KIP-848). The next counts are of that protocol, too. */
+        MEMBERS_JOINED("consumer protocol joins"),
+        /** Joins of static members. */
+        STATIC_JOINS("static joins"),
+        /** Members that were fenced and joined again. */
+        MEMBERS_FENCED("members fenced"),
+        /** Subscriptions by regular expression. */
+        REGEX_SUBSCRIPTIONS("regex subscriptions"),
+        /** Changes of the subscription of a member. */
+        SUBSCRIPTION_CHANGES("subscriptions changed"),
+        /** Revocations that a coordinator has asked for. */
+        REVOCATIONS("revocations"),
+        /** Revocations that take longer than the rebalance timeout. */
+        SLOW_REVOCATIONS("revocations beyond the timeout"),
+        /** Heartbeats of members without a response. */
+        HEARTBEATS_LOST("member heartbeats lost"),
+        /** Commits that failed with STALE_MEMBER_EPOCH. */
+        STALE_COMMITS("stale commits rejected"),
+        /** Classic groups with members that became consumer groups. */
+        GROUPS_UPGRADED("live groups upgraded"),
+        /** Consumer groups with members that became classic groups. */
+        GROUPS_DOWNGRADED("live groups downgraded"),
         /** Writes of topic configurations. */
         SETTINGS("settings written"),
         /** ListOffsets responses with a log start offset above 0. */

@@ -8,6 +8,7 @@ import dev.seedlog.sim.report.Totals.Count;
 import dev.seedlog.sim.workload.acl.GuestOperation;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.client.ClusterWork;
+import dev.seedlog.sim.workload.history.MemberActivity;
 import dev.seedlog.sim.workload.history.WorkCounts;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.simworld.SimWorld;
@@ -34,7 +35,20 @@ final class RunTotals {
         totals.add(Count.ABORTS, counts.aborted());
         totals.add(Count.FENCED, counts.timesFenced());
         totals.add(Count.MOVED_STARTS, counts.movedStarts());
+        addMembers(counts);
         addUsers(counts);
+    }
+
+    private void addMembers(WorkCounts counts) {
+        totals.add(Count.MEMBERS_JOINED, counts.times(MemberActivity.JOINED));
+        totals.add(Count.STATIC_JOINS, counts.times(MemberActivity.JOINED_AS_STATIC));
+        totals.add(Count.MEMBERS_FENCED, counts.times(MemberActivity.FENCED));
+        totals.add(Count.REGEX_SUBSCRIPTIONS, counts.times(MemberActivity.SUBSCRIBED_BY_REGEX));
+        totals.add(Count.SUBSCRIPTION_CHANGES, counts.times(MemberActivity.RESUBSCRIBED));
+        totals.add(Count.REVOCATIONS, counts.times(MemberActivity.REVOKING));
+        totals.add(Count.SLOW_REVOCATIONS, counts.times(MemberActivity.REVOKING_TOO_SLOWLY));
+        totals.add(Count.HEARTBEATS_LOST, counts.times(MemberActivity.HEARTBEAT_LOST));
+        totals.add(Count.STALE_COMMITS, counts.times(MemberActivity.STALE_COMMIT_REJECTED));
     }
 
     private void addUsers(WorkCounts counts) {

@@ -1,9 +1,12 @@
 package dev.seedlog.sim.workload;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.sim.workload.client.ReadingProgram;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +50,9 @@ final class Convergence {
                 if (!taken.add(partition)) {
                     missing.add(partition + " has two owners in " + group);
                 }
+                if (!member.plan().topics().contains(partition.topic())) {
+                    missing.add(member.plan().id() + " of " + group + " has " + partition + " without a subscription");
+                }
             }
             ends.keySet().stream().filter(each -> member.plan().topics().contains(each.topic())).forEach(wanted::add);
             lagging(member.plan().client().clientId() + " of " + group, member.positions(), missing);
@@ -55,6 +61,18 @@ final class Convergence {
         if (!wanted.isEmpty()) {
             missing.add(wanted + " have no owner in " + group);
         }
+        IntSummaryStatistics sizes = all.stream().mapToInt(member -> member.positions().size()).summaryStatistics();
+        if (mustBeBalanced(all) && sizes.getMax() - sizes.getMin() > 1) {
+            missing.add("members of " + group + " have " + sizes.getMin() + " to " + sizes.getMax() + " partitions");
+        }
+    }
+
+    /** Whether all members have equal subscriptions and the assignor {@code uniform}, which is the default. */
+    private static boolean mustBeBalanced(List<ReadingProgram> all) {
+        Set<String> topics = new TreeSet<>(all.get(0).plan().topics());
+        return all.stream().map(member -> (MemberPlan) member.plan())
+                .allMatch(plan -> topics.equals(new TreeSet<>(plan.topics())) && EnumSet
+                        .of(GroupProtocol.CONSUMER, GroupProtocol.CONSUMER_UNIFORM).containsAll(plan.protocols()));
     }
 
     private void lagging(String who, Map<TopicPartition, Long> positions, List<String> missing) {

@@ -196,6 +196,7 @@ class GroupConsumerTest {
         Member second = join(protocol);
         awaitShared(first, second);
         cluster.stepUntil(() -> first.records + second.records >= PARTITIONS);
+        cluster.stepUntil(() -> first.consumer.fetcher().position(first.consumer.owned().first()) >= 0);
         first.consumer.commit();
         cluster.stepUntil(() -> first.commits == 1);
         cluster.node(1).kill();

@@ -1,5 +1,6 @@
 package dev.seedlog.app.seeds;
 
+import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.draw.Fault;
@@ -60,6 +61,7 @@ final class RealClients implements Substitutes {
      * <ul>
      * <li>the second one of a kind, so that both libraries share groups and transactional ids;
      * <li>one whose topic is deleted and created again, because Kafka's API does not show a record's topic id;
+     * <li>a member that may use the consumer protocol, because the recorder cannot see the joins of a KafkaConsumer;
      * <li>one whose clock jumps back, because Kafka's clients measure their timeouts with the wall clock.
      * </ul>
      */
@@ -69,7 +71,15 @@ final class RealClients implements Substitutes {
         boolean hasClockSetBack = plan.faults().stream().anyMatch(fault -> fault instanceof Fault.Scheduled jump
                 && jump.kind() == FaultKind.CLOCK_BACK && jump.target().equals(new Target.Client(client.id())));
         return RealClient.KINDS.contains(ClientKind.of(client)) && !client.id().endsWith("-1") && !hasChurnedTopic
-                && !hasClockSetBack;
+                && !hasClockSetBack && isClassic(client);
+    }
+
+    private static boolean isClassic(ClientPlan client) {
+        if (client instanceof MemberPlan member) {
+            return member.protocols().stream().allMatch(GroupProtocol::isClassic);
+        }
+        return !(client instanceof TransactionPlan.Pipeline pipeline)
+                || pipeline.settings().group().protocol().isClassic();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.seedlog.sim.workload.group;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientChannel;
@@ -11,6 +12,8 @@ import dev.seedlog.client.group.CommitListener;
 import dev.seedlog.client.group.GroupConsumer;
 import dev.seedlog.client.group.GroupGeneration;
 import dev.seedlog.client.group.GroupListener;
+import dev.seedlog.client.group.GroupProtocol;
+import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.group.MemberState;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
@@ -24,10 +27,12 @@ import dev.seedlog.sim.workload.client.ClientShard;
 import dev.seedlog.sim.workload.client.KillableProgram;
 import dev.seedlog.sim.workload.client.ReadingProgram;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.MemberActivity;
 import dev.seedlog.sim.workload.history.PollBuffer;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.wire.ErrorCode;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -36,7 +41,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A group member that consumes, commits, leaves or crashes, and joins again. */
+/** A group member that consumes, commits, leaves or crashes, and joins again, perhaps with another protocol. */
 public final class MemberProgram implements KillableProgram, ReadingProgram {
 
     private final Workload workload;
@@ -92,21 +97,35 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
 
         private final MemberPlan plan;
         private final RandomSource random;
+        private final RandomSource changes;
         private final Timer birth;
         private final Timer death;
         private final Timer commit;
+        private final Timer revocation;
         private final PollBuffer records = new PollBuffer(recorder());
         @LateInit
         private MemberRecorder recording;
         private @Nullable GroupConsumer member;
+        private @Nullable Subscriber subscriber;
+        private GroupSettings settings;
+        /** The numbers of the owned partitions. With the consumer protocol, they outlast the deletion of a topic. */
+        private final SortedMap<TopicPartition, Integer> ownedKeys = new TreeMap<>();
+        /** The positions of the partitions that are being revoked, and the generation of that revocation. */
+        private final SortedMap<TopicPartition, Long> staleOffsets = new TreeMap<>();
+        private GroupGeneration staleGeneration = GroupGeneration.NONE;
+        private Runnable finishRevocation = () -> {};
+        private boolean hasJoined;
 
         private Shard(Workload workload, MemberPlan plan, ShardEnv env, NodeControl control) {
             super(workload, plan.client(), env, control);
             this.plan = plan;
             this.random = env.random().fork("member");
+            this.changes = env.random().fork("member changes");
             this.birth = env.timers().create("join", this::live);
             this.death = env.timers().create("leave or crash", this::die);
             this.commit = env.timers().create("commit", this::commit);
+            this.revocation = env.timers().create("revocation", () -> finishRevocation.run());
+            this.settings = plan.group();
         }
 
         @Override
@@ -118,9 +137,15 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
         @Override
         protected void end() {
             birth.stop();
+            abandon();
+        }
+
+        private void abandon() {
             death.stop();
             commit.stop();
+            revocation.stop();
             if (member != null) {
+                requireNonNull(subscriber).stop();
                 member.abandon();
             }
         }
@@ -131,20 +156,28 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
                 return;
             }
             RecordReader reader = new RecordReader(workload().codecs(), RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
-            member = new GroupConsumer(env(), cluster(), plan.group(), this, plan.settings(), reader, this);
-            member.subscribe(plan.topics());
+            List<GroupProtocol> protocols = plan.protocols();
+            settings = plan.group().with(protocols.get(changes.nextInt(protocols.size())));
+            hasJoined = false;
+            ownedKeys.clear();
+            member = new GroupConsumer(env(), cluster(), settings, this, plan.settings(), reader, this);
+            subscriber = new Subscriber(env(), workload(), plan, settings, member, changes);
             start(death, plan.meanLifeNanos());
             start(commit, plan.meanCommitNanos());
         }
 
         private void start(Timer timer, long meanNanos) {
             if (meanNanos > 0) {
-                timer.startIn(meanNanos / PERMILLE * (100 + random.nextInt(1_800)));
+                timer.startIn(around(meanNanos));
             }
         }
 
+        private long around(long meanNanos) {
+            return meanNanos / PERMILLE * (100 + random.nextInt(1_800));
+        }
+
         private void commit() {
-            if (requireMember().state() == MemberState.STABLE) {
+            if (requireMember().state().hasAssignment()) {
                 requireMember().commit();
             }
             start(commit, plan.meanCommitNanos());
@@ -166,28 +199,92 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
         }
 
         private void again() {
-            requireMember().abandon();
+            abandon();
             recording.polls().crashed();
-            death.stop();
-            commit.stop();
             connect();
             birth.startIn(REST_NANOS / PERMILLE * random.nextInt(4 * PERMILLE));
+        }
+
+        private void count(MemberActivity activity) {
+            recorder().counts().count(activity);
+        }
+
+        @Override
+        public void onJoining(GroupGeneration generation) {
+            recording.joining(generation);
+            count(MemberActivity.JOINED);
+            if (hasJoined) {
+                count(MemberActivity.FENCED);
+            } else if (settings.instanceId() != null) {
+                count(MemberActivity.JOINED_AS_STATIC);
+            }
+            hasJoined = true;
+            staleOffsets.clear();
+        }
+
+        @Override
+        public void onHeartbeatLost(GroupGeneration generation) {
+            recording.heartbeatLost(generation);
+            count(MemberActivity.HEARTBEAT_LOST);
         }
 
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,
                 SortedSet<TopicPartition> added) {
-            recording.assigned(generation, keys(owned));
+            ownedKeys.putAll(keys(added));
+            recording.assigned(generation, settings.protocol().isClassic() ? keys(owned) : ownedKeys);
+            staleOffsets.keySet().removeAll(owned);
+            if (!staleOffsets.isEmpty() && generation.id() > staleGeneration.id()) {
+                requireMember().commit(staleGeneration, new TreeMap<>(staleOffsets));
+                staleOffsets.clear();
+            }
+        }
+
+        @Override
+        public void onRevoking(SortedSet<TopicPartition> partitions, Runnable done) {
+            count(MemberActivity.REVOKING);
+            if (plan.behavior().commitsStaleOffsets()) {
+                rememberOffsets(partitions);
+            }
+            if (plan.behavior().meanRevokeNanos() == 0 || workload().ending()) {
+                done.run();
+                return;
+            }
+            long nanos = around(plan.behavior().meanRevokeNanos());
+            if (nanos > Nanos.ofMillis(settings.rebalanceTimeoutMs())) {
+                count(MemberActivity.REVOKING_TOO_SLOWLY);
+            }
+            finishRevocation = done;
+            revocation.startIn(nanos);
+        }
+
+        private void rememberOffsets(SortedSet<TopicPartition> partitions) {
+            staleOffsets.clear();
+            staleGeneration = requireMember().generation();
+            for (TopicPartition partition : partitions) {
+                long position = requireMember().fetcher().position(partition);
+                if (position >= 0 && !workload().topic(partition.topic()).churned()) {
+                    staleOffsets.put(partition, position);
+                }
+            }
         }
 
         @Override
         public void onRevoked(GroupGeneration generation, SortedSet<TopicPartition> revoked) {
-            recording.revoked(generation, keys(revoked), false);
+            recording.revoked(generation, release(revoked), false);
         }
 
         @Override
         public void onLost(GroupGeneration generation, SortedSet<TopicPartition> lost) {
-            recording.revoked(generation, keys(lost), true);
+            recording.revoked(generation, release(lost), true);
+        }
+
+        /** Returns the numbers of partitions that the member no longer owns. */
+        private SortedMap<TopicPartition, Integer> release(SortedSet<TopicPartition> partitions) {
+            SortedMap<TopicPartition, Integer> released = new TreeMap<>(ownedKeys);
+            released.keySet().retainAll(partitions);
+            ownedKeys.keySet().removeAll(partitions);
+            return settings.protocol().isClassic() ? keys(partitions) : released;
         }
 
         @Override
@@ -205,7 +302,9 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
 
         @Override
         public void onStopped(ErrorCode why) {
-            if (why != ErrorCode.NONE) {
+            // A join of an earlier start may arrive late, and replace a static member.
+            boolean isReplaced = why == ErrorCode.FENCED_INSTANCE_ID && settings.instanceId() != null;
+            if (why != ErrorCode.NONE && !isReplaced) {
                 recorder().broken("group-rejected", Scope.of(Subject.group(plan.group().groupId())),
                         "a member of " + plan.group().groupId() + " is rejected with " + why);
             }

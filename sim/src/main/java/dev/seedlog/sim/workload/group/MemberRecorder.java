@@ -9,6 +9,7 @@ import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.OpValue;
+import dev.seedlog.sim.workload.history.MemberActivity;
 import dev.seedlog.sim.workload.history.PollRecorder;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.RegisterOp;
@@ -39,6 +40,16 @@ public final class MemberRecorder {
         return polls;
     }
 
+    /** The member begins to join with the consumer protocol. */
+    public void joining(GroupGeneration generation) {
+        OpValue member = membership(generation, List.of());
+        polls.lane().invoke(F.GROUP_JOIN, member).ok(member);
+    }
+
+    void heartbeatLost(GroupGeneration generation) {
+        recorder.admins().invoke(F.GROUP_HEARTBEAT, membership(generation, List.of()), Extras.NONE).info(Extras.NONE);
+    }
+
     public void assigned(GroupGeneration generation, SortedMap<TopicPartition, Integer> owned) {
         OpValue all = membership(generation, owned.values());
         polls.lane().invoke(F.GROUP_ASSIGN, membership(generation, null)).ok(all);
@@ -46,7 +57,7 @@ public final class MemberRecorder {
 
     public void revoked(GroupGeneration generation, SortedMap<TopicPartition, Integer> revoked, boolean lost) {
         OpValue all = membership(generation, revoked.values());
-        polls.lane().invoke(F.GROUP_REVOKE, all).ok(all, lost ? Extras.of("lost?", true) : Extras.NONE);
+        polls.lane().invoke(F.GROUP_REVOKE, all).ok(all, lost ? Extras.of(Extras.LOST, true) : Extras.NONE);
         revoked.values().forEach(polls::ends);
     }
 
@@ -79,7 +90,7 @@ public final class MemberRecorder {
     private static boolean nothingCommitted(ErrorCode error) {
         Set<ErrorCode> certain = EnumSet.of(ErrorCode.ILLEGAL_GENERATION, ErrorCode.UNKNOWN_MEMBER_ID,
                 ErrorCode.REBALANCE_IN_PROGRESS, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-                ErrorCode.FENCED_INSTANCE_ID, ErrorCode.OFFSET_METADATA_TOO_LARGE,
+                ErrorCode.FENCED_INSTANCE_ID, ErrorCode.STALE_MEMBER_EPOCH, ErrorCode.OFFSET_METADATA_TOO_LARGE,
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID);
         return certain.contains(error);
     }
@@ -122,6 +133,9 @@ public final class MemberRecorder {
                     known &= nothingCommitted(error);
                     first = error;
                 }
+            }
+            if (first == ErrorCode.STALE_MEMBER_EPOCH) {
+                recorder.counts().count(MemberActivity.STALE_COMMIT_REJECTED);
             }
             Extras why = first == ErrorCode.NONE ? Extras.NONE : Extras.of(Extras.ERROR, RegisterOp.keyword(first));
             if (!known) {

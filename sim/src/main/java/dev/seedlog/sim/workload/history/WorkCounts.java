@@ -31,6 +31,7 @@ public final class WorkCounts {
     private final Map<String, Long> done = new TreeMap<>();
     private final Map<GuestOperation, Long> allowed = new EnumMap<>(GuestOperation.class);
     private final Map<GuestOperation, Long> denied = new EnumMap<>(GuestOperation.class);
+    private final Map<MemberActivity, Long> ofMembers = new EnumMap<>(MemberActivity.class);
     private final Map<Integer, Long> knownEnds = new TreeMap<>();
 
     void count(Op op) {
@@ -85,6 +86,16 @@ public final class WorkCounts {
     /** Counts a fenced transactional producer. */
     void fenced() {
         fenced++;
+    }
+
+    /** Counts an event of a group member. */
+    public void count(MemberActivity activity) {
+        ofMembers.merge(activity, 1L, Long::sum);
+    }
+
+    /** The number of events of group members. */
+    public long times(MemberActivity activity) {
+        return ofMembers.getOrDefault(activity, 0L);
     }
 
     /** Counts an operation of the guest whose permission was known. */

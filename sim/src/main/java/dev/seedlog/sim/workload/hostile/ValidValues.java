@@ -7,6 +7,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.BrokerRegistrationResponse;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import dev.seedlog.wire.message.CreateDelegationTokenResponse;
 import dev.seedlog.wire.message.GetTelemetrySubscriptionsResponse;
 import dev.seedlog.wire.message.InitProducerIdResponse;
@@ -47,6 +48,7 @@ public final class ValidValues implements RequestGenerator.Values {
     public ValidValues(String name, String user, String topic, Uuid topicId, Payload records) {
         addRecords(topic, topicId, records);
         addGroups(name);
+        addConsumerGroups(name, topic);
         addAdministration(name, topic);
         addSecurity(name, user);
     }
@@ -56,6 +58,8 @@ public final class ValidValues implements RequestGenerator.Values {
         return switch (api) {
             case JOIN_GROUP, SYNC_GROUP, LEAVE_GROUP -> List.of(JOIN);
             case HEARTBEAT, DESCRIBE_GROUPS, LIST_GROUPS -> List.of(JOIN, SYNC);
+            case CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE ->
+                    List.of(new Step(Api.CONSUMER_GROUP_HEARTBEAT, 1));
             case OFFSET_FETCH, OFFSET_DELETE, DELETE_GROUPS -> List.of(new Step(Api.OFFSET_COMMIT, 8));
             case ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, WRITE_TXN_MARKERS -> List.of(INIT);
             case TXN_OFFSET_COMMIT -> List.of(INIT, new Step(Api.ADD_OFFSETS_TO_TXN, 3));
@@ -97,6 +101,15 @@ public final class ValidValues implements RequestGenerator.Values {
         put(BufferSlice.of(new byte[] {1}), "metadata", "assignment");
         put(".*", "transactionalIdPattern");
         put(true, "committed", "includeAuthorizedOperations");
+    }
+
+    private void addConsumerGroups(String name, String topic) {
+        put(name, "ConsumerGroupHeartbeat.memberId");
+        put(List.of(name), "groupIds");
+        put(List.of(topic), "subscribedTopicNames");
+        put(topic + ".*", "subscribedTopicRegex");
+        put("range", "serverAssignor");
+        put(0, "ConsumerGroupHeartbeat.topicPartitions");
     }
 
     private void addAdministration(String name, String topic) {
@@ -152,6 +165,9 @@ public final class ValidValues implements RequestGenerator.Values {
         if (response instanceof JoinGroupResponse joined) {
             put(joined.memberId(), "memberId");
             put(joined.generationId(), "generationId");
+        } else if (response instanceof ConsumerGroupHeartbeatResponse member) {
+            put(member.memberEpoch(), "ConsumerGroupHeartbeat.memberEpoch");
+            put(1, "ConsumerGroupHeartbeat.topicPartitions");
         } else if (response instanceof InitProducerIdResponse producer) {
             put(producer.producerId(), "producerId", "v3AndBelowProducerId");
             put(producer.producerEpoch(), "producerEpoch", "v3AndBelowProducerEpoch");

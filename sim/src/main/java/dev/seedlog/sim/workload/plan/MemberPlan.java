@@ -2,6 +2,7 @@ package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
 import java.util.List;
 
@@ -14,12 +15,18 @@ import java.util.List;
  * @param topics its subscription
  * @param meanLifeNanos the mean time until it leaves or crashes; 0 for never
  * @param meanCommitNanos the mean time between commits; 0 for none
+ * @param behavior its changes during the run
  */
 public record MemberPlan(ClientSettings client, FetcherSettings settings, GroupSettings group, List<String> topics,
-        long meanLifeNanos, long meanCommitNanos) implements ClientPlan {
+        long meanLifeNanos, long meanCommitNanos, MemberBehavior behavior) implements ClientPlan {
 
     /** Copies the list. */
     public MemberPlan {
         topics = List.copyOf(topics);
+    }
+
+    /** The protocols that it may use. */
+    public List<GroupProtocol> protocols() {
+        return behavior.protocols().isEmpty() ? List.of(group.protocol()) : behavior.protocols();
     }
 }

@@ -68,13 +68,14 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ClientPlan> clients) {
             }
             if (client instanceof MemberPlan each) {
                 return new MemberPlan(each.client(), placed(each.settings(), random, racks), each.group(),
-                        each.topics(), each.meanLifeNanos(), each.meanCommitNanos());
+                        each.topics(), each.meanLifeNanos(), each.meanCommitNanos(), each.behavior());
             }
             return client;
         });
     }
 
-    private WorkloadPlan withEach(UnaryOperator<ClientPlan> change) {
+    /** This plan with each client replaced. */
+    public WorkloadPlan withEach(UnaryOperator<ClientPlan> change) {
         return new WorkloadPlan(topics, clients.stream().map(change).toList());
     }
 

@@ -1,0 +1,23 @@
+package dev.seedlog.sim.workload.history;
+
+/** The events of members with the consumer protocol (KIP-848) that a run counts. */
+public enum MemberActivity {
+    /** A member joins. */
+    JOINED,
+    /** A static member joins. */
+    JOINED_AS_STATIC,
+    /** A member was fenced and joins again. */
+    FENCED,
+    /** A member subscribes by a regular expression. */
+    SUBSCRIBED_BY_REGEX,
+    /** A member changes its subscription. */
+    RESUBSCRIBED,
+    /** The coordinator asks a member to revoke partitions. */
+    REVOKING,
+    /** A member takes longer than its rebalance timeout to revoke partitions. */
+    REVOKING_TOO_SLOWLY,
+    /** A heartbeat gets no response. */
+    HEARTBEAT_LOST,
+    /** A commit fails with STALE_MEMBER_EPOCH. */
+    STALE_COMMIT_REJECTED
+}
