@@ -4,7 +4,6 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
-import dev.seedlog.client.txn.ConsumeTransformProduce;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.sim.workload.plan.ClientPlan;
@@ -73,13 +72,9 @@ final class GroupProtocolDraw {
             return group.mix == Mix.CLASSIC ? member : member(member, group);
         }
         // Pipelines are never mixed: a classic member could be fenced and join again without noticing it.
-        if (client instanceof TransactionPlan.Pipeline pipeline
-                && group(pipeline.settings().group()).mix != Mix.CLASSIC) {
-            ConsumeTransformProduce.Settings settings = pipeline.settings();
-            return new TransactionPlan.Pipeline(pipeline.client(),
-                    new ConsumeTransformProduce.Settings(settings.group().with(group(settings.group()).protocol),
-                            settings.fetching(), settings.sending(), settings.transaction()),
-                    pipeline.input(), pipeline.output());
+        if (client instanceof TransactionPlan.Pipeline pipeline) {
+            Group group = group(pipeline.settings().group());
+            return group.mix == Mix.CLASSIC ? pipeline : pipeline.with(group.protocol);
         }
         return client;
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SimplerPlans;
@@ -20,6 +21,7 @@ import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.workload.plan.ClientKind;
+import dev.seedlog.sim.workload.plan.TransactionPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -68,7 +70,7 @@ class RealClientSeedsTest {
         OpenSeeds clientBugs = OpenSeeds.read(Path.of("../../specs/regressions/kafka-clients"));
         List<Long> failed = new ArrayList<>();
         for (long seed : seeds) {
-            Run run = run(SwarmDraw.draw(seed), seed % TWICE_EVERY == 0);
+            Run run = run(withClassicPipelines(SwarmDraw.draw(seed)), seed % TWICE_EVERY == 0);
             if (clientBugs.judge(run.result()).verdict() == Verdict.SKIPPED) {
                 System.out.println(clientBugs.reason(seed));
             } else if (!passes(run)) {
@@ -88,6 +90,13 @@ class RealClientSeedsTest {
         System.out.println(replay.conclusion());
 
         assertTrue(passes(replay.run()), "the output has the report");
+    }
+
+    /** Kafka's library only runs classic members here, and too few seeds have such a pipeline. */
+    private static Plan withClassicPipelines(Plan plan) {
+        return plan.withWorkload(plan.workload().withEach(client -> client instanceof TransactionPlan.Pipeline pipeline
+                && !pipeline.settings().group().protocol().isClassic()
+                        ? pipeline.with(GroupProtocol.COOPERATIVE_STICKY) : client));
     }
 
     /** The first seconds of a plan, with one real client of each kind. */

@@ -2,6 +2,7 @@ package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.client.txn.ConsumeTransformProduce;
 import dev.seedlog.client.txn.TransactionSettings;
@@ -51,6 +52,12 @@ public sealed interface TransactionPlan extends ClientPlan {
         @Override
         public TransactionSettings transaction() {
             return settings.transaction();
+        }
+
+        /** This pipeline with another group protocol. */
+        public Pipeline with(GroupProtocol protocol) {
+            return new Pipeline(client, new ConsumeTransformProduce.Settings(settings.group().with(protocol),
+                    settings.fetching(), settings.sending(), settings.transaction()), input, output);
         }
     }
 
