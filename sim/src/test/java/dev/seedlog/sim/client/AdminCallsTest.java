@@ -48,7 +48,7 @@ class AdminCallsTest {
                     cluster.call(GroupCalls.commitOffsets("billing", Map.of(FIRST, 3L, MISSING, 1L))).message());
             assertEquals(Map.of(FIRST, 0L, SECOND, 0L), cluster.call(RecordCalls.offsets(cluster.node(1).address(),
                     List.of(FIRST, MISSING, SECOND), RecordCalls.LATEST)).value());
-            assertEquals(ErrorCode.UNSUPPORTED_VERSION,
+            assertEquals(ErrorCode.GROUP_ID_NOT_FOUND,
                     cluster.call(GroupCalls.describeConsumerGroup("billing")).error());
         }
     }
