@@ -41,6 +41,13 @@
       <artifactId>byte-buddy</artifactId>
     </dependency>
     <dependency>
+      <!-- ScenarioTrials runs the scenarios of groups with planted bugs. -->
+      <groupId>dev.seedlog</groupId>
+      <artifactId>seedlog-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- ShrinkTrials runs a property with a planted bug. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

@@ -14,7 +14,6 @@ import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The members of a consumer group join, revoke, leave and fail (KIP-848). */
@@ -24,8 +23,7 @@ class ConsumerGroupTest {
     private final ModernConsumer a = new ModernConsumer(story, "a");
     private final ModernConsumer b = new ModernConsumer(story, "b");
 
-    @BeforeEach
-    void createTopic() {
+    ConsumerGroupTest() {
         story.metadata.topic("orders", 2);
     }
 

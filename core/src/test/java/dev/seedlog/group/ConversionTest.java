@@ -9,7 +9,6 @@ import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A group converts between the classic and the consumer protocol, with live members and without. */
@@ -19,8 +18,7 @@ class ConversionTest {
     private final ClassicConsumer old = new ClassicConsumer(story, "old");
     private final ModernConsumer modern = new ModernConsumer(story, "modern");
 
-    @BeforeEach
-    void createTopic() {
+    ConversionTest() {
         story.metadata.topic("orders", 2);
     }
 

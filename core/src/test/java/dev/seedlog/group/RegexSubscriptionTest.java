@@ -7,7 +7,6 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Members of a consumer group subscribe by a regular expression. */
@@ -16,8 +15,7 @@ class RegexSubscriptionTest {
     private final GroupStory story = new GroupStory();
     private final ModernConsumer a = new ModernConsumer(story, "a").pattern("log-.*");
 
-    @BeforeEach
-    void createTopics() {
+    RegexSubscriptionTest() {
         story.metadata.topic("log-a", 1);
         story.metadata.topic("orders", 1);
     }

@@ -12,6 +12,7 @@ import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.sim.workload.streams.StreamsProgram;
 import dev.seedlog.wire.Api;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,17 +54,30 @@ final class GroupProtocolDraw {
         }
         GroupProtocolDraw draw = new GroupProtocolDraw(random, plan.workload());
         Map<String, String> node = new TreeMap<>(plan.settings().node());
-        node.putAll(timeouts(draw.pick(6_000, 10_000), draw.pick(500, 1_000, 2_000)));
+        node.putAll(timeouts("consumer", draw.pick(6_000, 10_000), draw.pick(500, 1_000, 2_000)));
         node.put("group.consumer.assignment.interval.ms", String.valueOf(draw.pick(0, 1_000, 3_000)));
+        if (plan.settings().features().levels().containsKey(SupportedFeatures.STREAMS)) {
+            new GroupProtocolDraw(random.fork("streams"), plan.workload()).drawStreams(node);
+        }
         return plan.withSettings(plan.settings().with(node)).withWorkload(plan.workload().withEach(draw::redraw));
     }
 
-    /** The settings of brokers whose members time out within a run. */
-    static Map<String, String> timeouts(int sessionMs, int heartbeatMs) {
-        return Map.of("group.consumer.session.timeout.ms", String.valueOf(sessionMs),
-                "group.consumer.min.session.timeout.ms", String.valueOf(sessionMs),
-                "group.consumer.heartbeat.interval.ms", String.valueOf(heartbeatMs),
-                "group.consumer.min.heartbeat.interval.ms", String.valueOf(heartbeatMs));
+    /** A third of the plans get the {@link StreamsProgram}. */
+    private void drawStreams(Map<String, String> node) {
+        if (chance(33)) {
+            node.putAll(timeouts("streams", pick(6_000, 10_000), pick(1_000, 2_000)));
+            node.put(StreamsProgram.STANDBY_REPLICAS, String.valueOf(pick(0, 1, 2)));
+            node.put("group.streams.assignment.interval.ms", String.valueOf(pick(0, 1_000)));
+            node.put("group.streams.initial.rebalance.delay.ms", String.valueOf(pick(0, 3_000)));
+        }
+    }
+
+    /** The settings of brokers whose members of a type of groups time out within a run. */
+    static Map<String, String> timeouts(String type, int sessionMs, int heartbeatMs) {
+        return Map.of("group." + type + ".session.timeout.ms", String.valueOf(sessionMs),
+                "group." + type + ".min.session.timeout.ms", String.valueOf(sessionMs),
+                "group." + type + ".heartbeat.interval.ms", String.valueOf(heartbeatMs),
+                "group." + type + ".min.heartbeat.interval.ms", String.valueOf(heartbeatMs));
     }
 
     private ClientPlan redraw(ClientPlan client) {

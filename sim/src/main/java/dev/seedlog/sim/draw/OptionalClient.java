@@ -12,6 +12,7 @@ import dev.seedlog.sim.workload.operator.DirectoryMover;
 import dev.seedlog.sim.workload.quota.QuotaProgram;
 import dev.seedlog.sim.workload.security.GuestProgram;
 import dev.seedlog.sim.workload.security.PasswordProgram;
+import dev.seedlog.sim.workload.streams.StreamsProgram;
 import java.util.Arrays;
 import java.util.List;
 
@@ -28,7 +29,9 @@ public enum OptionalClient {
     /** Changes quotas. */
     QUOTA(QuotaProgram.NAME),
     /** Moves replicas between log directories. */
-    DIRECTORY_MOVER("directory-mover");
+    DIRECTORY_MOVER("directory-mover"),
+    /** Runs the threads of a streams group. */
+    STREAMS(StreamsProgram.NAME);
 
     private final String id;
 
@@ -55,6 +58,8 @@ public enum OptionalClient {
             case HOSTILE -> new HostileProgram(workload, client);
             case QUOTA -> new QuotaProgram(workload, client);
             case DIRECTORY_MOVER -> new DirectoryMover(workload, client, plan.settings().logDirs());
+            case STREAMS -> new StreamsProgram(workload, client,
+                    Integer.parseInt(plan.settings().node().get(StreamsProgram.STANDBY_REPLICAS)));
         };
     }
 
@@ -65,6 +70,8 @@ public enum OptionalClient {
             case GUEST, PASSWORD -> plan.settings().node().containsKey(RunSettings.AUTHORIZER);
             case QUOTA -> plan.settings().node().containsKey(RunSettings.QUOTA_WINDOWS);
             case DIRECTORY_MOVER -> plan.settings().logDirs().size() > 1;
+            case STREAMS -> plan.settings().node().containsKey(StreamsProgram.STANDBY_REPLICAS)
+                    && StreamsProgram.sourceIn(plan.workload()).isPresent();
         };
     }
 }

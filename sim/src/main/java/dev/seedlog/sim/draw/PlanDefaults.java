@@ -88,7 +88,7 @@ public final class PlanDefaults {
         long endMs = faults.stream()
                 .mapToLong(fault -> fault instanceof Fault.Scheduled at ? (long) at.atMs() + at.durationMs() : 0)
                 .max().orElse(0);
-        Map<String, String> node = new TreeMap<>(GroupProtocolDraw.timeouts(6_000, 1_000));
+        Map<String, String> node = new TreeMap<>(GroupProtocolDraw.timeouts("consumer", 6_000, 1_000));
         node.putAll(Map.of(
                 RunSettings.SHARDS, "1",
                 "offsets.topic.num.partitions", "1",

@@ -70,6 +70,14 @@ public final class Totals {
         GROUPS_UPGRADED("live groups upgraded"),
         /** Consumer groups with members that became classic groups. */
         GROUPS_DOWNGRADED("live groups downgraded"),
+        /** Joins of streams groups (KIP-1071). */
+        STREAMS_JOINS("streams joins"),
+        /** Threads of streams groups that were fenced. */
+        STREAMS_FENCED("streams threads fenced"),
+        /** Active tasks that threads have got. */
+        TASKS_ASSIGNED("active tasks assigned"),
+        /** Standby tasks that threads have got. */
+        STANDBYS_ASSIGNED("standby tasks assigned"),
         /** Writes of topic configurations. */
         SETTINGS("settings written"),
         /** ListOffsets responses with a log start offset above 0. */

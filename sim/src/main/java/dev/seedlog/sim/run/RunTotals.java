@@ -49,6 +49,10 @@ final class RunTotals {
         totals.add(Count.SLOW_REVOCATIONS, counts.times(MemberActivity.REVOKING_TOO_SLOWLY));
         totals.add(Count.HEARTBEATS_LOST, counts.times(MemberActivity.HEARTBEAT_LOST));
         totals.add(Count.STALE_COMMITS, counts.times(MemberActivity.STALE_COMMIT_REJECTED));
+        totals.add(Count.STREAMS_JOINS, counts.times(MemberActivity.STREAMS_JOINED));
+        totals.add(Count.STREAMS_FENCED, counts.times(MemberActivity.STREAMS_FENCED));
+        totals.add(Count.TASKS_ASSIGNED, counts.times(MemberActivity.TASK_ACQUIRED));
+        totals.add(Count.STANDBYS_ASSIGNED, counts.times(MemberActivity.STANDBY_ACQUIRED));
     }
 
     private void addUsers(WorkCounts counts) {

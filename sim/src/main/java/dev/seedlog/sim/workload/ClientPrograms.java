@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,11 +121,9 @@ public final class ClientPrograms implements Clients {
         if (!transactions.stream().allMatch(TransactionProgram::done) || !lists.stream().allMatch(ListProgram::done)) {
             return "transactional producers wait for results";
         }
-        if (workload.isLoggingIn()) {
-            return "a user cannot log in to every broker with its newest password";
-        }
-        return Stream.concat(substituted.stream().map(Substitutes.Program::unfinished),
-                pipelines.stream().map(PipelineProgram::unfinished)).filter(Objects::nonNull).findFirst().orElse(null);
+        return Stream.of(workload.unfinished(), substituted.stream().map(Substitutes.Program::unfinished),
+                pipelines.stream().map(PipelineProgram::unfinished)).flatMap(Function.identity())
+                .filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     @Override

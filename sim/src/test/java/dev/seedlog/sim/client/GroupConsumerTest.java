@@ -267,6 +267,20 @@ class GroupConsumerTest {
     }
 
     @Test
+    void aFencedMemberReturnsNoRecordsOfItsLostPartitions() {
+        topicWith(1);
+        Member first = joinCommitting(null);
+        awaitShared(first);
+        first.isSlow = true;
+        Member second = joinCommitting(null);
+        cluster.stepUntil(() -> first.told.contains("lost 4"));
+        send(1);
+        cluster.runFor(Duration.ofSeconds(1));
+        assertEquals(0, first.foreignRecords, "KAFKA-20321");
+        awaitShared(first, second);
+    }
+
+    @Test
     void anOldEpochCommitsOnlyPartitionsThatTheMemberHasKept() {
         topicWith(1);
         Member first = joinCommitting(null);
@@ -362,6 +376,7 @@ class GroupConsumerTest {
         private GroupConsumer consumer;
         private SimNode node;
         private int records;
+        private int foreignRecords;
         private int commits;
         private int joins;
         private boolean isSlow;
@@ -426,6 +441,7 @@ class GroupConsumerTest {
         @Override
         public void onRecord(TopicPartition partition, RecordReader record) {
             records++;
+            foreignRecords += consumer.owned().contains(partition) ? 0 : 1;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.draw.Window;
 import dev.seedlog.sim.fault.DrawnFaults;
@@ -77,6 +78,12 @@ enum Mutant {
     ABORTED_SHOWN(Bug.in("log.compaction.CleanedTransactions", "isDataDiscarded/1", PlantedBugs.Nothing.class),
             Trait.ofCompactedTransactions("wrong-compaction", "G1a", "lost-write", "int-poll-skip", "poll-skip",
                     "replicas-differ")),
+    /** A member gets a partition that another one has not revoked. */
+    RELEASE_NOT_AWAITED(GroupBug.RELEASE_NOT_AWAITED.bug(), new Trait(100, "group-overlap", "no-progress")),
+    /** A thread of a streams group gets a task that another one has not revoked. */
+    TASK_RELEASE_NOT_AWAITED(Bug.in("group.streams.StreamsGroup", "isUnreleased/3", PlantedClusterBugs.Never.class),
+            new Trait(seed -> OptionalClient.of(SwarmDraw.draw(seed)).contains(OptionalClient.STREAMS), 100,
+                    "group-overlap")),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug(),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 300)),

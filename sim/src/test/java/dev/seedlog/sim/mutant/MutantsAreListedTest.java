@@ -69,6 +69,9 @@ class MutantsAreListedTest {
         for (TransactionBug bug : TransactionBug.values()) {
             planted.add(bug + " " + bug.story());
         }
+        for (GroupBug bug : GroupBug.values()) {
+            planted.add(bug + " " + bug.story());
+        }
         for (SweepBug bug : SweepBug.values()) {
             planted.add(bug + " " + SweepBug.STORY);
         }

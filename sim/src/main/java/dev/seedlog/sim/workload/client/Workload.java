@@ -6,7 +6,11 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The state that all clients of a run share. It is outside of the simulated world, so clients access it directly. */
 public final class Workload {
@@ -16,10 +20,10 @@ public final class Workload {
     private final Recorder recorder;
     private final Codecs codecs;
     private final ClusterWork clusterWork = new ClusterWork();
+    private final List<Supplier<@Nullable String>> awaited = new ArrayList<>();
     private boolean staleReads;
     private boolean topicsCreated;
     private boolean ending;
-    private boolean loggingIn;
     private long nextNumber;
 
     /** Creates a workload for a cluster. The codecs are those of its clients. */
@@ -95,13 +99,14 @@ public final class Workload {
         topicsCreated = true;
     }
 
-    /** Whether a user has not yet logged in to every broker with its newest password. */
-    public boolean isLoggingIn() {
-        return loggingIn;
+    /** Has the end of the run wait for a client outside of the plan. It describes its open work, or returns null. */
+    public void await(Supplier<@Nullable String> unfinished) {
+        awaited.add(unfinished);
     }
 
-    public void setLoggingIn(boolean isLoggingIn) {
-        loggingIn = isLoggingIn;
+    /** The open work of the awaited clients; null for each that has none. */
+    public Stream<@Nullable String> unfinished() {
+        return awaited.stream().map(Supplier::get);
     }
 
     /** Whether clients may no longer start new operations or leave their groups. */

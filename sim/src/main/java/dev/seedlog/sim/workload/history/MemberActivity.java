@@ -1,6 +1,6 @@
 package dev.seedlog.sim.workload.history;
 
-/** The events of members with the consumer protocol (KIP-848) that a run counts. */
+/** The events of members of consumer and streams groups that a run counts. */
 public enum MemberActivity {
     /** A member joins. */
     JOINED,
@@ -19,5 +19,13 @@ public enum MemberActivity {
     /** A heartbeat gets no response. */
     HEARTBEAT_LOST,
     /** A commit fails with STALE_MEMBER_EPOCH. */
-    STALE_COMMIT_REJECTED
+    STALE_COMMIT_REJECTED,
+    /** A thread joins a streams group. */
+    STREAMS_JOINED,
+    /** A thread of a streams group was fenced. */
+    STREAMS_FENCED,
+    /** A thread gets an active task. */
+    TASK_ACQUIRED,
+    /** A thread gets a standby task. */
+    STANDBY_ACQUIRED
 }

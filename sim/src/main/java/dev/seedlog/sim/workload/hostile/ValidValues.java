@@ -49,6 +49,7 @@ public final class ValidValues implements RequestGenerator.Values {
         addRecords(topic, topicId, records);
         addGroups(name);
         addConsumerGroups(name, topic);
+        addStreamsGroups(name, topic);
         addAdministration(name, topic);
         addSecurity(name, user);
     }
@@ -60,6 +61,7 @@ public final class ValidValues implements RequestGenerator.Values {
             case HEARTBEAT, DESCRIBE_GROUPS, LIST_GROUPS -> List.of(JOIN, SYNC);
             case CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE ->
                     List.of(new Step(Api.CONSUMER_GROUP_HEARTBEAT, 1));
+            case STREAMS_GROUP_DESCRIBE -> List.of(new Step(Api.STREAMS_GROUP_HEARTBEAT, 0));
             case OFFSET_FETCH, OFFSET_DELETE, DELETE_GROUPS -> List.of(new Step(Api.OFFSET_COMMIT, 8));
             case ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, WRITE_TXN_MARKERS -> List.of(INIT);
             case TXN_OFFSET_COMMIT -> List.of(INIT, new Step(Api.ADD_OFFSETS_TO_TXN, 3));
@@ -110,6 +112,15 @@ public final class ValidValues implements RequestGenerator.Values {
         put(topic + ".*", "subscribedTopicRegex");
         put("range", "serverAssignor");
         put(0, "ConsumerGroupHeartbeat.topicPartitions");
+    }
+
+    private void addStreamsGroups(String name, String topic) {
+        put(name, "StreamsGroupHeartbeat.memberId", "processId", "TopicInfo.name");
+        put(List.of(topic), "Subtopology.sourceTopics");
+        put("cleanup.policy", "KeyValue.key");
+        put("compact", "KeyValue.value");
+        put(0, "activeTasks", "standbyTasks", "warmupTasks", "Subtopology.repartitionSourceTopics");
+        put(null, "taskOffsets", "taskEndOffsets");
     }
 
     private void addAdministration(String name, String topic) {

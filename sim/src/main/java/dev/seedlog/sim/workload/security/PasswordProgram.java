@@ -56,6 +56,7 @@ public final class PasswordProgram implements NodeProgram {
         private boolean changing;
         /** Whether the metadata version is too old for SCRAM. */
         private boolean unsupported;
+        private boolean isLoggedIn;
         private int lastSent;
         /** The last password whose change was acknowledged. */
         private int newest = PasswordCalls.NONE;
@@ -67,7 +68,7 @@ public final class PasswordProgram implements NodeProgram {
 
         @Override
         protected void prepare() {
-            workload().setLoggingIn(true);
+            workload().await(() -> isLoggedIn ? null : "a user cannot log in to every broker with its newest password");
         }
 
         @Override
@@ -140,7 +141,7 @@ public final class PasswordProgram implements NodeProgram {
                 left.remove(last.broker());
             }
             if (unsupported || newest != PasswordCalls.NONE && left.isEmpty()) {
-                workload().setLoggingIn(false);
+                isLoggedIn = true;
             } else if (newest == PasswordCalls.NONE || last != null && last.hasRejected(newest)) {
                 // A delayed request may have set an earlier password again.
                 change();

@@ -51,7 +51,8 @@ class StreamsGroupApisTest extends SingleNodeTest {
 
     private StreamsGroupHeartbeatResponse join(String group, String cleanupPolicy) {
         var changelog = StreamsGroupHeartbeatRequest.TopicInfo.builder().name(group + "-store").topicConfigs(
-                List.of(StreamsGroupHeartbeatRequest.KeyValue.builder().key("cleanup.policy").value(cleanupPolicy).build()))
+                List.of(StreamsGroupHeartbeatRequest.KeyValue.builder().key("cleanup.policy").value(cleanupPolicy)
+                        .build()))
                 .build();
         var subtopology = StreamsGroupHeartbeatRequest.Subtopology.builder().subtopologyId("0")
                 .sourceTopics(List.of("orders")).stateChangelogTopics(List.of(changelog)).build();
@@ -68,7 +69,8 @@ class StreamsGroupApisTest extends SingleNodeTest {
 
     private void acl(byte type, String name, byte operation, byte permission) {
         assertEquals(0, client.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
-                CreateAclsRequest.AclCreation.builder().resourceType(type).resourceName(name).resourcePatternType((byte) 3)
+                CreateAclsRequest.AclCreation.builder().resourceType(type).resourceName(name)
+                        .resourcePatternType((byte) 3)
                         .principal("User:ANONYMOUS").host("*").operation(operation).permissionType(permission).build()))
                 .build(), CreateAclsResponse::read).results().get(0).errorCode());
     }
@@ -106,7 +108,8 @@ class StreamsGroupApisTest extends SingleNodeTest {
         acl("orders", DESCRIBE, DENY);
         assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), join("a", "compact").errorCode());
         assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), client.call(Api.STREAMS_GROUP_DESCRIBE, 0,
-                StreamsGroupDescribeRequest.builder().groupIds(List.of("a")).build(), StreamsGroupDescribeResponse::read)
+                StreamsGroupDescribeRequest.builder().groupIds(List.of("a")).build(),
+                StreamsGroupDescribeResponse::read)
                 .groups().get(0).errorCode());
     }
 
