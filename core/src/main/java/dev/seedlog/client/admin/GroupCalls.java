@@ -2,10 +2,8 @@ package dev.seedlog.client.admin;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.group.ConsumerProtocol;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -37,18 +35,18 @@ import dev.seedlog.wire.message.OffsetFetchResponse;
 import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
 import dev.seedlog.wire.message.OffsetFetchResponse.OffsetFetchResponseTopics;
+import dev.seedlog.wire.message.StreamsGroupDescribeRequest;
+import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Admin calls about consumer groups. */
+/** Admin calls about classic, consumer and streams groups. */
 public final class GroupCalls {
 
     /** The last version of OffsetCommit and OffsetFetch that names topics. Later ones have topic ids. */
@@ -65,20 +63,36 @@ public final class GroupCalls {
      * @param instanceId the id of a static member (KIP-345), or null
      * @param clientId the member's client id
      * @param host the address that it connected from
-     * @param assignment its partitions
+     * @param epoch its member epoch; null in a classic group
+     * @param assignment its partitions. In a streams group, these are the inputs of its active tasks. Some of them do
+     *        not exist if the sources of a subtopology have different partition counts.
+     * @param tasks its tasks; null unless the group is a streams group
      */
     public record Member(String memberId, @Nullable String instanceId, String clientId, String host,
-            List<TopicPartition> assignment) {
+            @Nullable Integer epoch, List<TopicPartition> assignment, @Nullable Tasks tasks) {
+    }
+
+    /**
+     * The tasks of a member of a streams group. Each has the name that Kafka Streams logs, such as 0_2.
+     *
+     * @param active the tasks that process records
+     * @param standby the tasks that only replicate state, including warm-up tasks
+     */
+    public record Tasks(List<String> active, List<String> standby) {
     }
 
     /**
      * A described group.
      *
+     * @param type classic, consumer or streams
      * @param state the state's name, for example Stable; Dead if the group does not exist
-     * @param protocol the selected assignor
+     * @param protocol the selected assignor; empty if it is unknown
+     * @param epoch the group epoch; null in a classic group
+     * @param targetEpoch the epoch of the target assignment; null in a classic group
      * @param members the members by id
      */
-    public record Group(String groupId, String state, String protocol, List<Member> members) {
+    public record Group(String groupId, String type, String state, String protocol, @Nullable Integer epoch,
+            @Nullable Integer targetEpoch, List<Member> members) {
     }
 
     /**
@@ -96,58 +110,37 @@ public final class GroupCalls {
         return new SimpleCall<>(Api.DESCRIBE_GROUPS, new AdminCall.CoordinatorOf(groupId),
                 version -> DescribeGroupsRequest.builder().groups(List.of(groupId)).build(), (body, version) -> {
                     for (DescribedGroup group : DescribeGroupsResponse.read(body, version).groups()) {
-                        return group.errorCode() == 0 ? AdminCall.Response.of(group(group))
+                        return group.errorCode() == 0 ? AdminCall.Response.of(DescribedGroups.of(group))
                                 : AdminCall.Response.failed(group.errorCode(), group.errorMessage());
                     }
                     throw nothing("DescribeGroups", groupId);
                 });
     }
 
-    private static Group group(DescribedGroup described) {
-        List<Member> members = new ArrayList<>();
-        boolean consumers = ConsumerProtocol.TYPE.equals(described.protocolType());
-        for (DescribeGroupsResponse.DescribedGroupMember member : described.members()) {
-            members.add(new Member(member.memberId(), member.groupInstanceId(), member.clientId(), member.clientHost(),
-                    consumers ? assignment(member.memberAssignment()) : List.of()));
-        }
-        members.sort(Comparator.comparing(Member::memberId));
-        return new Group(described.groupId(), described.groupState(), described.protocolData(), members);
-    }
-
-    /** The coordinator stores any bytes that the group's leader sends. Malformed ones count as no partitions. */
-    private static List<TopicPartition> assignment(BufferSlice bytes) {
-        try {
-            return List.copyOf(ConsumerProtocol.assignment(bytes));
-        } catch (WireFormatException e) {
-            return List.of();
-        }
-    }
-
-    /** Describes a group of the consumer protocol (KIP-848). Apache Kafka has them, Seedlog does not. */
+    /** Describes a group of the consumer protocol (KIP-848). */
     public static AdminCall<Group> describeConsumerGroup(String groupId) {
         return new SimpleCall<>(Api.CONSUMER_GROUP_DESCRIBE, new AdminCall.CoordinatorOf(groupId),
                 version -> ConsumerGroupDescribeRequest.builder().groupIds(List.of(groupId)).build(),
                 (body, version) -> {
                     for (var group : ConsumerGroupDescribeResponse.read(body, version).groups()) {
-                        return group.errorCode() == 0 ? AdminCall.Response.of(group(group))
+                        return group.errorCode() == 0 ? AdminCall.Response.of(DescribedGroups.of(group))
                                 : AdminCall.Response.failed(group.errorCode(), group.errorMessage());
                     }
                     throw nothing("ConsumerGroupDescribe", groupId);
                 });
     }
 
-    private static Group group(ConsumerGroupDescribeResponse.DescribedGroup described) {
-        List<Member> members = new ArrayList<>();
-        for (ConsumerGroupDescribeResponse.Member member : described.members()) {
-            SortedSet<TopicPartition> assigned = new TreeSet<>();
-            for (var topic : member.assignment().topicPartitions()) {
-                topic.partitions().forEach(index -> assigned.add(new TopicPartition(topic.topicName(), index)));
-            }
-            members.add(new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
-                    List.copyOf(assigned)));
-        }
-        members.sort(Comparator.comparing(Member::memberId));
-        return new Group(described.groupId(), described.groupState(), described.assignorName(), members);
+    /** Describes a streams group (KIP-1071). */
+    public static AdminCall<Group> describeStreamsGroup(String groupId) {
+        return new SimpleCall<>(Api.STREAMS_GROUP_DESCRIBE, new AdminCall.CoordinatorOf(groupId),
+                version -> StreamsGroupDescribeRequest.builder().groupIds(List.of(groupId)).build(),
+                (body, version) -> {
+                    for (var group : StreamsGroupDescribeResponse.read(body, version).groups()) {
+                        return group.errorCode() == 0 ? AdminCall.Response.of(DescribedGroups.of(group))
+                                : AdminCall.Response.failed(group.errorCode(), group.errorMessage());
+                    }
+                    throw nothing("StreamsGroupDescribe", groupId);
+                });
     }
 
     /** The groups that one broker coordinates, sorted by id. */

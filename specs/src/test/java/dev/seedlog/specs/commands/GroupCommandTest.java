@@ -5,11 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest.Subtopology;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class GroupCommandTest {
 
     private final RealCluster cluster = ClusterDriver.real().config("offsets.topic.num.partitions", "1")
-            .config("group.initial.rebalance.delay.ms", "0")
+            .config("group.initial.rebalance.delay.ms", "0").config("group.streams.initial.rebalance.delay.ms", "0")
+            .topic(TopicSpec.named("refunds").partitions(1))
             .topic(TopicSpec.named("orders").partitions(2).config("retention.ms", "-1")).start();
 
     @AfterEach
@@ -39,17 +47,86 @@ class GroupCommandTest {
                     billing  Stable  classic  consumer  1
                     """, group("list").succeeds());
             assertEquals("""
-                    {"group":"billing","state":"Stable","assignor":"range","total_lag":2,"members":[{"member":"M",\
-                    "instance":null,"client":"app","host":"127.0.0.1","partitions":2}],"partitions":[\
+                    {"group":"billing","type":"classic","state":"Stable","assignor":"range","total_lag":2,\
+                    "members":[{"member":"M","instance":null,"client":"app","host":"127.0.0.1","partitions":2}],\
+                    "partitions":[\
                     {"topic":"orders","partition":0,"offset":1,"end_offset":3,"lag":2,"member":"M"},\
                     {"topic":"orders","partition":1,"offset":null,"end_offset":0,"lag":null,"member":"M"}]}
                     """, group("describe billing --json").succeeds().replace(member.memberId(), "M"));
-            group("seek billing --to start --execute").fails(ExitStatus.FAILURE, "stop its consumers first");
-            group("delete billing").fails(ExitStatus.FAILURE, "NON_EMPTY_GROUP");
+            assertNeitherMovedNorDeleted();
         }
         group("describe biling").fails(ExitStatus.FAILURE, "there is no group 'biling'; did you mean 'billing'?");
         assertEquals("DELETED\nbilling\n",
                 group("delete nobody billing").fails(ExitStatus.FAILURE, "there is no group 'nobody'").out());
+        assertEquals("[]\n", group("list --json").succeeds());
+    }
+
+    @Test
+    void aConsumerGroupShowsItsEpochs() {
+        KafkaGroupMember.produce(cluster.bootstrapServers());
+        try (var member = new KafkaGroupMember(cluster.bootstrapServers(), "consumer")) {
+            assertTrue(group("list").succeeds().contains("billing  Stable  consumer"));
+            assertEquals("""
+                    {"group":"billing","type":"consumer","state":"Stable","assignor":"uniform","epoch":2,\
+                    "target_epoch":2,"total_lag":2,"members":[\
+                    {"member":"M","instance":null,"client":"app","host":"127.0.0.1","partitions":2,"epoch":2}],\
+                    "partitions":[{"topic":"orders","partition":0,"offset":1,"end_offset":3,"lag":2,"member":"M"},\
+                    {"topic":"orders","partition":1,"offset":null,"end_offset":0,"lag":null,"member":"M"}]}
+                    """, group("describe billing --json").succeeds().replace(member.memberId(), "M"));
+            assertNeitherMovedNorDeleted();
+        }
+        assertMovedAndDeleted();
+    }
+
+    @Test
+    void aStreamsGroupShowsItsTasksAndTheirPartitions() {
+        KafkaGroupMember.produce(cluster.bootstrapServers());
+        Subtopology merge = Subtopology.builder().subtopologyId("0").sourceTopics(List.of("orders", "refunds")).build();
+        streamsHeartbeat(StreamsGroupHeartbeatRequest.builder().processId("process").rebalanceTimeoutMs(60_000)
+                .topology(StreamsGroupHeartbeatRequest.Topology.builder().subtopologies(List.of(merge)).build())
+                .activeTasks(List.of()).standbyTasks(List.of()).warmupTasks(List.of()));
+        assertTrue(group("list").succeeds().contains("billing  Stable  streams"));
+        assertEquals("""
+                GROUP billing
+                TYPE streams
+                STATE Stable
+                ASSIGNOR -
+                EPOCH 2
+                TARGET EPOCH 2
+                TOTAL LAG -
+
+                MEMBERS
+                MEMBER INSTANCE CLIENT HOST PARTITIONS EPOCH ACTIVE TASKS STANDBY TASKS
+                thread - C 127.0.0.1 3 2 0_0,0_1 -
+
+                PARTITIONS
+                TOPIC PARTITION OFFSET END OFFSET LAG MEMBER
+                orders 0 - 3 - thread
+                orders 1 - 0 - thread
+                refunds 0 - 0 - thread
+                """, group("describe billing").succeeds().replaceAll(" +", " ").replaceAll("\\S+(?= 127)", "C"));
+        assertNeitherMovedNorDeleted();
+        streamsHeartbeat(StreamsGroupHeartbeatRequest.builder().memberEpoch(-1));
+        assertMovedAndDeleted();
+    }
+
+    private void streamsHeartbeat(StreamsGroupHeartbeatRequest.Builder request) {
+        assertTrue(cluster.call(new SimpleCall<Void>(Api.STREAMS_GROUP_HEARTBEAT,
+                new AdminCall.CoordinatorOf("billing"),
+                version -> request.groupId("billing").memberId("thread").build(), (body, version) -> AdminCall.Response
+                        .failed(StreamsGroupHeartbeatResponse.read(body, version).errorCode(), null)))
+                .isOk());
+    }
+
+    private void assertNeitherMovedNorDeleted() {
+        group("seek billing --to start --execute").fails(ExitStatus.FAILURE, "stop its consumers first");
+        group("delete billing").fails(ExitStatus.FAILURE, "NON_EMPTY_GROUP");
+    }
+
+    private void assertMovedAndDeleted() {
+        group("seek billing --topic orders --to start --execute").succeeds();
+        assertTrue(group("describe billing --json").succeeds().contains("\"total_lag\":3"));
+        group("delete billing").succeeds();
         assertEquals("[]\n", group("list --json").succeeds());
     }
 

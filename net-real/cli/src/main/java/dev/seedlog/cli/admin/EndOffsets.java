@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The end offsets of partitions, as far as their leaders respond. Each leader gets one request. */
@@ -26,6 +27,7 @@ final class EndOffsets {
 
     private final ClientSession session;
     private final Map<TopicPartition, Long> offsets = new TreeMap<>();
+    private final Set<TopicPartition> existing = new TreeSet<>();
     private final List<CommandFailure> failures = new ArrayList<>();
 
     private EndOffsets(ClientSession session) {
@@ -44,6 +46,10 @@ final class EndOffsets {
         return offsets.get(partition);
     }
 
+    boolean exists(TopicPartition partition) {
+        return existing.contains(partition);
+    }
+
     /** Why offsets are unknown. */
     List<CommandFailure> failures() {
         return failures;
@@ -60,6 +66,7 @@ final class EndOffsets {
                 TopicPartition partition = new TopicPartition(requireNonNull(topic.name()), state.partitionIndex());
                 HostPort leader = brokers.get(state.leaderId());
                 if (partitions.contains(partition)) {
+                    existing.add(partition);
                     (leader == null ? offline : byLeader.computeIfAbsent(leader, unseen -> new ArrayList<>()))
                             .add(partition);
                 }

@@ -10,12 +10,15 @@ import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.GroupCalls;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -40,13 +43,14 @@ final class GroupDescribe extends ClientCommand {
         if (group == null && committed.isEmpty()) {
             throw groups.notFound(groupId);
         }
-        // Groups of other protocols, such as streams groups (KIP-1071), show only their offsets.
+        // A group of an unknown type, or one that was deleted a moment ago, shows only its offsets.
         List<GroupCalls.Member> members = group == null ? List.of() : group.members();
         Map<TopicPartition, String> owners = new TreeMap<>();
         members.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member.memberId())));
         SortedSet<TopicPartition> partitions = new TreeSet<>(committed.keySet());
         partitions.addAll(owners.keySet());
         EndOffsets ends = EndOffsets.of(session, partitions);
+        partitions.removeIf(partition -> !committed.containsKey(partition) && !ends.exists(partition));
 
         Table table = new Table("TOPIC", "PARTITION", "OFFSET", "END OFFSET", "LAG", "MEMBER");
         long totalLag = 0;
@@ -57,17 +61,36 @@ final class GroupDescribe extends ClientCommand {
             totalLag += lag == null ? 0 : Math.max(0, lag);
             table.add(partition.topic(), partition.partition(), offset, end, lag, owners.get(partition));
         }
-        print(new Report().field("GROUP", groupId).field("STATE", group == null ? null : group.state())
-                .field("ASSIGNOR", group == null ? null : Cell.noneIfEmpty(group.protocol()))
-                .field("TOTAL LAG", ends.failures().isEmpty() && !committed.isEmpty() ? totalLag : null)
-                .table("MEMBERS", table(members)).table("PARTITIONS", table));
+        print(report(group).field("TOTAL LAG", ends.failures().isEmpty() && !committed.isEmpty() ? totalLag : null)
+                .table("MEMBERS", table(members, ends)).table("PARTITIONS", table));
         CommandFailure.throwAll(ends.failures());
     }
 
-    private static Table table(List<GroupCalls.Member> members) {
-        Table table = new Table("MEMBER", "INSTANCE", "CLIENT", "HOST", "PARTITIONS");
-        members.forEach(member -> table.add(member.memberId(), member.instanceId(), Cell.noneIfEmpty(member.clientId()),
-                member.host().replaceFirst("^/", ""), member.assignment().size()));
+    private Report report(GroupCalls.@Nullable Group group) {
+        Report report = new Report().field("GROUP", groupId).field("TYPE", group == null ? null : group.type())
+                .field("STATE", group == null ? null : group.state())
+                .field("ASSIGNOR", group == null ? null : Cell.noneIfEmpty(group.protocol()));
+        return group == null || group.epoch() == null ? report
+                : report.field("EPOCH", group.epoch()).field("TARGET EPOCH", group.targetEpoch());
+    }
+
+    /** Only the types of groups that have epochs or tasks get these columns. */
+    private static Table table(List<GroupCalls.Member> members, EndOffsets ends) {
+        List<String> headings = new ArrayList<>(List.of("MEMBER", "INSTANCE", "CLIENT", "HOST", "PARTITIONS"));
+        if (members.stream().anyMatch(member -> member.epoch() != null)) {
+            headings.add("EPOCH");
+        }
+        if (members.stream().anyMatch(member -> member.tasks() != null)) {
+            headings.addAll(List.of("ACTIVE TASKS", "STANDBY TASKS"));
+        }
+        Table table = new Table(headings.toArray(String[]::new));
+        for (GroupCalls.Member member : members) {
+            GroupCalls.Tasks tasks = member.tasks();
+            @Nullable Object[] row = {member.memberId(), member.instanceId(), Cell.noneIfEmpty(member.clientId()),
+                member.host().replaceFirst("^/", ""), member.assignment().stream().filter(ends::exists).count(),
+                member.epoch(), tasks == null ? null : tasks.active(), tasks == null ? null : tasks.standby()};
+            table.add(Arrays.copyOf(row, headings.size()));
+        }
         return table;
     }
 }

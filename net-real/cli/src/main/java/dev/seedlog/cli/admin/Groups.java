@@ -33,16 +33,17 @@ final class Groups {
         return lists;
     }
 
-    /** Describes a group; null if neither the classic nor the consumer protocol has it. */
+    /** Describes a group; null if there is no classic, consumer or streams group with this id. */
     GroupCalls.@Nullable Group describe(String groupId) {
-        String action = "describe group '" + groupId + "'";
-        Pending<GroupCalls.Group> classic = session.start(action, GroupCalls.describe(groupId));
-        if (classic.error() != ErrorCode.GROUP_ID_NOT_FOUND && !classic.get().state().equals(DEAD)) {
-            return classic.get();
+        for (AdminCall<GroupCalls.Group> call : List.of(GroupCalls.describe(groupId),
+                GroupCalls.describeConsumerGroup(groupId), GroupCalls.describeStreamsGroup(groupId))) {
+            Pending<GroupCalls.Group> group = session.start("describe group '" + groupId + "'", call);
+            if (group.error() != ErrorCode.GROUP_ID_NOT_FOUND && group.error() != ErrorCode.UNSUPPORTED_VERSION
+                    && !group.get().state().equals(DEAD)) {
+                return group.get();
+            }
         }
-        Pending<GroupCalls.Group> consumer = session.start(action, GroupCalls.describeConsumerGroup(groupId));
-        return consumer.error() == ErrorCode.GROUP_ID_NOT_FOUND || consumer.error() == ErrorCode.UNSUPPORTED_VERSION
-                ? null : consumer.get();
+        return null;
     }
 
     SortedMap<TopicPartition, Long> committedOffsets(String groupId) {
