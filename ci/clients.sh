@@ -5,7 +5,9 @@
 # or reordered. Its group commits half-way, and continues at this position after another kill. At last it copies records
 # exactly once, in transactions, through a kill.
 #
-#   ci/clients.sh                 all clients except those of ci/failover.sh, Debezium and Flink
+#   ci/clients.sh                 all clients except those of ci/failover.sh and --groups, Debezium and Flink
+#   ci/clients.sh --groups        consumer groups (KIP-848) and streams groups (KIP-1071), through kills of members
+#                                 and coordinators; librdkafka comes from conda-forge, so this needs micromamba
 #   ci/clients.sh kcat kafkajs    only these clients; each can have one of the suffixes below
 #   SEEDLOG_CI_TARGET=kafka       uses Apache Kafka: a client that fails there, too, shows no bug of Seedlog
 #
@@ -31,10 +33,14 @@ ALL=(kafka-clients-4-secure kafka-clients-4-on-3-shards kafka-clients-3-apart kc
 ON_CLUSTER=(kafka-clients-4-on-3-nodes kcat-on-3-nodes librdkafka-2-on-3-nodes-apart kafkajs-on-3-nodes
     kafka-verifiable-on-3-nodes kafka-cluster-tools-on-3-nodes kafka-streams-on-3-nodes
     kafka-streams-at-least-once-on-3-nodes)
+# These test consumer groups (KIP-848) and streams groups (KIP-1071).
+OF_GROUPS=(consumer-group-on-3-nodes consumer-group-librdkafka-on-3-nodes consumer-group-pipeline-on-3-nodes
+    consumer-group-migration-on-3-nodes streams-group-on-3-nodes kafka-group-tools)
 # These run only by name, because they download a lot.
 ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
+CONDA_CONFLUENT_KAFKA=2.14.0
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 javac=("${java}c" -J-Xmx512m)
 # Options for a JVM that runs for a second or two.
@@ -130,36 +136,56 @@ class_path_of() {
     class_path=$(<"$file")
 }
 
-run_java() {
-    local name=$1 class_path
-    class_path_of "$name"
-    "${javac[@]}" -d "$work/classes-$name" -cp "$class_path" ci/clients/java/*.java
-    "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$work/classes-$name:$class_path" JavaClient "$bootstrap" "$node"
+# compile POM FOLDER: compiles a folder of ci/clients with the shared classes that it uses, and sets `class_path`
+compile() {
+    local classes=$work/classes-$2
+    class_path_of "$1"
+    "${javac[@]}" -implicit:class -sourcepath ci/clients/java:ci/clients/groups -d "$classes" -cp "$class_path" \
+        "ci/clients/$2"/*.java
+    class_path=$classes:$class_path
 }
 
-run_kafka-clients-4() { run_java kafka-clients-4; }
-
-run_kafka-clients-3() { run_java kafka-clients-3; }
-
-# Runs a Kafka Streams application. Each input must count exactly once, or, with the argument at_least_once, at least
-# once.
-run_kafka-streams() {
-    local class_path classes=$work/classes-streams
-    class_path_of kafka-streams
-    "${javac[@]}" -d "$classes" -cp "$class_path" ci/clients/java/{Node,Check}.java ci/clients/kafka-streams/*.java
-    "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$classes:$class_path" StreamsClient \
-        "$bootstrap" "$node" "$@"
+# run_class POM FOLDER CLASS ARGUMENTS...: compiles and runs a scenario in Java
+run_class() {
+    local class_path
+    compile "$1" "$2"
+    "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" "$3" \
+        "$bootstrap" "$node" "${@:4}"
 }
 
-run_kafka-streams-at-least-once() { run_kafka-streams at_least_once; }
+run_kafka-clients-4() { run_class kafka-clients-4 java JavaClient; }
 
-run_spring-kafka() {
-    local class_path classes=$work/classes-spring
-    class_path_of spring-kafka
-    "${javac[@]}" -implicit:class -sourcepath ci/clients/java -d "$classes" -cp "$class_path" ci/clients/spring-kafka/*.java
-    "$java" "${short_lived[@]}" "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$classes:$class_path" SpringClient \
-        "$bootstrap" "$node"
+run_kafka-clients-3() { run_class kafka-clients-3 java JavaClient; }
+
+run_streams() { run_class kafka-streams kafka-streams StreamsClient "$@"; }
+
+run_kafka-streams() { run_streams exactly_once_v2 classic; }
+
+run_kafka-streams-at-least-once() { run_streams at_least_once classic; }
+
+run_streams-group() { run_streams exactly_once_v2 streams; }
+
+run_groups() { run_class kafka-clients-4 groups GroupScenarios "$@"; }
+
+run_consumer-group() { run_groups kills; }
+
+run_consumer-group-pipeline() { run_groups pipeline; }
+
+run_consumer-group-migration() { run_groups migration; }
+
+run_consumer-group-librdkafka() {
+    local prefix=$PWD/$target/confluent-kafka-$CONDA_CONFLUENT_KAFKA
+    if [[ ! -e $prefix/complete ]]; then
+        command -v micromamba >/dev/null || fail "micromamba is missing; it installs librdkafka from conda-forge"
+        rm -rf "$prefix"
+        micromamba create -q -y -p "$prefix" -c conda-forge "python-confluent-kafka=$CONDA_CONFLUENT_KAFKA" \
+            >"$work/conda.log" 2>&1 || { tail -n 50 "$work/conda.log" >&2; fail "micromamba"; }
+        touch "$prefix/complete"
+    fi
+    run_groups kills "$prefix/bin/python" ci/clients/groups/member.py
 }
+
+run_spring-kafka() { run_class spring-kafka spring-kafka SpringClient; }
 
 run_kcat() {
     need_package kcat
@@ -233,6 +259,12 @@ run_tools() {
 run_kafka-tools() { run_tools scenario.sh; }
 
 run_kafka-transactions() { run_tools transactions.sh; }
+
+run_kafka-group-tools() {
+    local class_path
+    compile kafka-streams kafka-streams
+    STREAMS_CLASSPATH=$class_path run_tools groups.sh
+}
 
 # run_connect SCRIPT: runs a script of ci/clients that starts Kafka Connect
 run_connect() {
@@ -341,9 +373,10 @@ main() {
     local -a clients=("$@")
     ((${#clients[@]} > 0)) || clients=("${ALL[@]}")
     [[ ${clients[0]} != --on-cluster ]] || clients=("${ON_CLUSTER[@]}")
+    [[ ${clients[0]} != --groups ]] || clients=("${OF_GROUPS[@]}")
     for client in "${clients[@]}"; do
         declare -F "run_$(scenario_of "$client")" >/dev/null \
-            || fail "there is no client '$client'; there are: ${ALL[*]} ${ON_CLUSTER[*]} ${ON_REQUEST[*]}"
+            || fail "there is no client '$client'; there are: ${ALL[*]} ${ON_CLUSTER[*]} ${OF_GROUPS[*]} ${ON_REQUEST[*]}"
     done
     if [[ ${SEEDLOG_CI_TARGET:-seedlog} == kafka ]]; then
         local class_path

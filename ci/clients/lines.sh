@@ -14,10 +14,15 @@ check() {
     [[ $1 == "$2" ]] || fail "$3: expected '${1:0:300}', got '${2:0:300}'"
 }
 
-# eventually EXPECTED WHAT COMMAND...: retries for ten seconds, because a broker learns of the controller's decisions
-# later
+# contains TEXT PART WHAT
+contains() {
+    [[ $1 == *"$2"* ]] || fail "$3: expected '$2' in: ${1:0:1500}"
+}
+
+# eventually EXPECTED WHAT COMMAND...: retries for PATIENCE or ten seconds, because a broker learns of the controller's
+# decisions later
 eventually() {
-    local expected=$1 what=$2 deadline=$((SECONDS + 10))
+    local expected=$1 what=$2 deadline=$((SECONDS + ${PATIENCE:-10}))
     shift 2
     until [[ $("$@") == "$expected" ]] || ((SECONDS >= deadline)); do sleep 0.1; done
     check "$expected" "$("$@")" "$what"

@@ -18,6 +18,9 @@ NODE_SETTINGS=(
     transaction.state.log.replication.factor=1
     transaction.state.log.min.isr=1
     group.initial.rebalance.delay.ms=0
+    # These limits allow a scenario to shorten the timeouts of its group.
+    group.{consumer,streams}.min.heartbeat.interval.ms=500
+    group.{consumer,streams}.min.session.timeout.ms=10000
 )
 # Options of the JVM that runs Apache Kafka, for a quick start. Benchmarks use others.
 NODE_KAFKA_OPTIONS=(-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1)

@@ -1,7 +1,7 @@
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 
 /** The assertions of the scenarios. A failure has the expected and the actual value. */
 final class Check {
@@ -23,9 +23,16 @@ final class Check {
 
     /** Retries for ten seconds, because a broker learns of the controller's decision a moment later. */
     static void eventually(Object expected, Callable<?> actual, String what) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!equalNow(expected, actual) && System.nanoTime() < deadline) {
-            Thread.sleep(20);
+        eventually(expected, Duration.ofSeconds(10), actual, what);
+    }
+
+    static void eventually(Object expected, Duration patience, Callable<?> actual, String what) throws Exception {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (System.nanoTime() < deadline) {
+            if (equalNow(expected, actual)) {
+                return;
+            }
+            Thread.sleep(100);
         }
         equal(expected, actual.call(), what);
     }

@@ -22,23 +22,37 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class Copier implements Runnable {
 
+    static final String GROUP = "java-copiers";
     private static final int ABORTED_OF = 7;
 
     private final Node node;
     private final String id;
     private final String from;
     private final String to;
+    private final String protocol;
     private final AtomicBoolean ended = new AtomicBoolean();
     private KafkaProducer<String, String> producer;
     private volatile int committed;
     private volatile int aborted;
     private volatile Throwable failure;
 
-    Copier(Node node, String id, String from, String to) {
+    Copier(Node node, String id, String from, String to, String protocol) {
         this.node = node;
         this.id = id;
         this.from = from;
         this.to = to;
+        this.protocol = protocol;
+    }
+
+    /**
+     * Copies with the consumer protocol until the process is killed. Arguments: the bootstrap addresses, the folder of
+     * the cluster, the transactional id, and the two topics.
+     */
+    public static void main(String[] arguments) throws Throwable {
+        var copier = new Copier(new Node(arguments[0], arguments[1]), arguments[2], arguments[3], arguments[4],
+                "consumer");
+        copier.run();
+        throw copier.failure;
     }
 
     int committed() {
@@ -60,9 +74,11 @@ final class Copier implements Runnable {
 
     @Override
     public void run() {
-        try (var consumer = new KafkaConsumer<>(node.properties("group.id", "java-copiers", "auto.offset.reset",
-                "earliest", "enable.auto.commit", "false", "isolation.level", "read_committed", "session.timeout.ms",
-                "10000", "max.poll.records", "10"), new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = new KafkaConsumer<>(node.memberProperties(GROUP, protocol, "enable.auto.commit", "false",
+                "isolation.level", "read_committed", "max.poll.records", "10"), new StringDeserializer(),
+                new StringDeserializer())) {
+            // This aborts the transaction of a killed predecessor, whose pending offsets block the group.
+            createProducer();
             consumer.subscribe(List.of(from));
             while (!ended.get()) {
                 ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
@@ -79,13 +95,17 @@ final class Copier implements Runnable {
         }
     }
 
+    private void createProducer() {
+        producer = new KafkaProducer<>(node.properties("transactional.id", id, "linger.ms", "1"),
+                new StringSerializer(), new StringSerializer());
+        producer.initTransactions();
+    }
+
     /** Whether the records were committed. */
     private boolean copy(KafkaConsumer<String, String> consumer, ConsumerRecords<String, String> records) {
         try {
             if (producer == null) {
-                producer = new KafkaProducer<>(node.properties("transactional.id", id, "linger.ms", "1"),
-                        new StringSerializer(), new StringSerializer());
-                producer.initTransactions();
+                createProducer();
             }
             producer.beginTransaction();
             Map<TopicPartition, OffsetAndMetadata> next = new TreeMap<>((a, b) ->

@@ -32,15 +32,17 @@ public final class JavaClient {
         Node node = new Node(arguments[0], arguments[1]);
         String version = version();
         System.out.println("kafka-clients " + version);
+        // Some members use the newest group protocol that the client has.
+        String protocol = version.startsWith("3.") ? "classic" : "consumer";
         try (Admin admin = Admin.create(node.properties())) {
             createTopics(admin);
             new Compression(node, admin).run();
             KeyedRecords records = new KeyedRecords();
-            new ProduceThroughRestarts(node, records).run();
+            new ProduceThroughRestarts(node, records, protocol).run();
             new GroupResumes(node, admin, records).run();
             administer(admin, node.count(), records.acknowledgedCount());
             new TransactionOwners(node, admin).run();
-            new Transactions(node, admin).run();
+            new Transactions(node, admin, protocol).run();
         }
         System.out.println("PASS kafka-clients " + version);
     }

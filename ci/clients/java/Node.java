@@ -3,9 +3,11 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The node or cluster that is tested.
@@ -39,6 +41,16 @@ record Node(String bootstrap, String folder) {
         return properties;
     }
 
+    /** The same for a member of a group, which begins at the earliest offsets. The protocol is classic or consumer. */
+    Map<String, Object> memberProperties(String group, String protocol, Object... more) {
+        Map<String, Object> properties = properties(more);
+        properties.putAll(Map.of("group.id", group, "group.protocol", protocol, "auto.offset.reset", "earliest"));
+        if (protocol.equals("classic")) {
+            properties.put("session.timeout.ms", "10000");
+        }
+        return properties;
+    }
+
     /** Starts to end the node with a signal, {@code term} or {@code kill}, and to start it again. */
     Process beginRestart(String how) throws IOException {
         return new ProcessBuilder("ci/lib/restart-node", folder, how).inheritIO().start();
@@ -46,5 +58,29 @@ record Node(String bootstrap, String folder) {
 
     void restart(String how) throws IOException, InterruptedException {
         Check.equal(0, beginRestart(how).waitFor(), "status of a restart by " + how);
+    }
+
+    /** Starts to kill this node of the cluster, and to start it again. */
+    Process beginKill(int id) throws IOException {
+        return new ProcessBuilder("ci/lib/restart-node", folder, "kill", String.valueOf(id)).inheritIO().start();
+    }
+
+    void kill(int id) throws IOException, InterruptedException {
+        Check.equal(0, beginKill(id).waitFor(), "status of a restart of node " + id);
+    }
+
+    /** Starts a client's process, whose output is appended to a file of the folder. It is killed when this JVM ends. */
+    Process start(String file, List<String> command) throws IOException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(Path.of(folder, file).toFile())).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        return process;
+    }
+
+    /** The command that runs a main class of this class path, with its arguments. */
+    static List<String> java(String... arguments) {
+        return Stream.concat(Stream.of(ProcessHandle.current().info().command().orElse("java"),
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dorg.slf4j.simpleLogger.showDateTime=true",
+                "-cp", System.getProperty("java.class.path")), Stream.of(arguments)).toList();
     }
 }

@@ -23,12 +23,14 @@ final class ProduceThroughRestarts {
 
     private final Node node;
     private final KeyedRecords records;
+    private final String protocol;
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private final AtomicBoolean allSent = new AtomicBoolean();
 
-    ProduceThroughRestarts(Node node, KeyedRecords records) {
+    ProduceThroughRestarts(Node node, KeyedRecords records, String protocol) {
         this.node = node;
         this.records = records;
+        this.protocol = protocol;
     }
 
     void run() throws Exception {
@@ -89,8 +91,8 @@ final class ProduceThroughRestarts {
     /** Reads until it has seen all acknowledged records. Returns the number of different records. */
     private int watch() {
         Map<String, String> seen = new TreeMap<>();
-        try (var consumer = new KafkaConsumer<>(node.properties("group.id", "java-watchers", "auto.offset.reset",
-                "earliest", "session.timeout.ms", "10000"), new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = new KafkaConsumer<>(node.memberProperties("java-watchers", protocol),
+                new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(JavaClient.KEYED));
             long deadline = Long.MAX_VALUE;
             while (System.nanoTime() < deadline && !(allSent.get() && seen.size() >= records.acknowledgedCount())) {

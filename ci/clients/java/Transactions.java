@@ -18,23 +18,26 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Two members of a group copy records in transactions while the node is stopped and started, then killed and started.
- * Consumers of committed records see each record once, in the order of its key.
+ * Consumers of committed records see each record once, in the order of its key. One member always has the classic
+ * protocol, so the group may be mixed.
  */
 final class Transactions {
 
+    static final int KEYS = 10;
     private static final String INPUT = "java-input";
     private static final String OUTPUT = "java-output";
     private static final int PARTITIONS = 3;
-    private static final int KEYS = 10;
     private static final int MANY = 300;
 
     private final Node node;
     private final Admin admin;
+    private final String protocol;
     private int sent;
 
-    Transactions(Node node, Admin admin) {
+    Transactions(Node node, Admin admin, String protocol) {
         this.node = node;
         this.admin = admin;
+        this.protocol = protocol;
     }
 
     void run() throws Exception {
@@ -48,8 +51,8 @@ final class Transactions {
     }
 
     private void copyThroughRestarts() throws Exception {
-        List<Copier> copiers = List.of(new Copier(node, "java-copier-0", INPUT, OUTPUT),
-                new Copier(node, "java-copier-1", INPUT, OUTPUT));
+        List<Copier> copiers = List.of(new Copier(node, "java-copier-0", INPUT, OUTPUT, "classic"),
+                new Copier(node, "java-copier-1", INPUT, OUTPUT, protocol));
         List<Thread> threads = copiers.stream().map(Thread::new).toList();
         threads.forEach(Thread::start);
         try (var producer = producer("acks", "all", "linger.ms", "2")) {
@@ -74,7 +77,7 @@ final class Transactions {
                 throw new ExecutionException("a copier failed", copier.failure());
             }
         }
-        expectEachOnce(read);
+        expectEachOnce(read, sent);
         Check.equal(sent, read(node, OUTPUT, PARTITIONS, "read_committed", sent).size(), "committed records, after the copiers have ended");
         Check.done("copied " + sent + " records exactly once through a stop and a kill, in "
                 + copiers.stream().mapToInt(Copier::committed).sum() + " transactions; "
@@ -110,7 +113,7 @@ final class Transactions {
         return records;
     }
 
-    private void expectEachOnce(List<ConsumerRecord<String, String>> records) {
+    static void expectEachOnce(List<ConsumerRecord<String, String>> records, int sent) {
         Map<String, Integer> next = new TreeMap<>();
         for (ConsumerRecord<String, String> record : records) {
             int number = Integer.parseInt(record.value());

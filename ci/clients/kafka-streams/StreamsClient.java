@@ -1,4 +1,3 @@
-import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -6,12 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
@@ -21,55 +24,67 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * Two instances of a Kafka Streams application while instances and nodes are killed. With exactly_once_v2 each input
  * counts once: every count, total and joined record is there, in order, and none twice. With at_least_once none is
- * missing. Arguments: the bootstrap address, and the folder of the node.
+ * missing. Both group protocols must give the same results. Arguments: the bootstrap address, the folder of the node,
+ * the processing guarantee, and the group protocol.
  */
 public final class StreamsClient {
 
+    private static final String APPLICATION = "application";
     private static final int PARTITIONS = 3;
+    /** The repartition topic divides the topology in two. */
+    private static final int TASKS = 2 * PARTITIONS;
     private static final int KEYS = 10;
     private static final int MANY = 500;
     private static final long FIRST_TIMESTAMP_MS = 1_700_000_000_000L;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Node node;
+    private final Admin admin;
+    private final String guarantee;
+    private final String protocol;
     private final Process[] instances = new Process[2];
     private int sent;
 
-    private StreamsClient(Node node) {
+    private StreamsClient(Node node, Admin admin, String guarantee, String protocol) {
         this.node = node;
+        this.admin = admin;
+        this.guarantee = guarantee;
+        this.protocol = protocol;
     }
 
     public static void main(String[] arguments) throws Exception {
-        StreamsClient client = new StreamsClient(new Node(arguments[0], arguments[1]));
-        try {
-            client.run(arguments.length > 2 ? arguments[2] : "exactly_once_v2");
-        } finally {
-            for (Process instance : client.instances) {
-                if (instance != null) {
-                    instance.destroyForcibly();
-                }
-            }
+        Node node = new Node(arguments[0], arguments[1]);
+        try (Admin admin = Admin.create(node.properties())) {
+            new StreamsClient(node, admin, arguments[2], arguments[3]).run();
         }
     }
 
-    private void run(String guarantee) throws Exception {
+    private void run() throws Exception {
         createTopics();
-        for (int i = 0; i < instances.length; i++) {
-            start(i, guarantee);
+        if (protocol.equals("streams")) {
+            GroupSettings.shortenTimeouts(admin, APPLICATION, protocol);
+            GroupSettings.set(admin, APPLICATION, "streams.num.standby.replicas", "1");
         }
+        start(0);
+        start(1);
         try (var producer = new KafkaProducer<>(node.properties("acks", "all"), new StringSerializer(),
                 new LongSerializer())) {
+            awaitTasks(2);
             send(producer, MANY);
             // The other instance has to take over the records in flight, and then the restarted node has to recover
             // them.
             instances[0].destroyForcibly().waitFor();
             send(producer, MANY);
-            start(0, guarantee);
-            Process restart = node.beginRestart("kill");
+            awaitTasks(1);
+            start(0);
+            Process restart = protocol.equals("streams") ? node.beginKill(describe().coordinator().id())
+                    : node.beginRestart("kill");
             send(producer, MANY);
             Check.equal(0, restart.waitFor(), "status of a restart by kill");
+            awaitTasks(2);
+            send(producer, MANY);
             instances[1].destroyForcibly().waitFor();
-            start(1, guarantee);
+            start(1);
             send(producer, MANY);
             producer.flush();
         }
@@ -82,14 +97,14 @@ public final class StreamsClient {
             instance.destroy();
             Check.equal(143, instance.waitFor(), "status of an instance that was stopped");
         }
-        Check.done("Kafka Streams, " + guarantee + ": counts, totals and joins of " + sent + " records "
-                + (exactly ? "exactly once" : "at least once") + ", through kills of both instances and of the node");
+        Check.done("Kafka Streams, " + guarantee + ", " + protocol + " protocol: counts, totals and joins of " + sent
+                + " records " + (exactly ? "exactly once" : "at least once")
+                + ", through kills of both instances and of the node");
     }
 
     private void createTopics() throws Exception {
-        try (Admin admin = Admin.create(node.properties());
-                var producer = new KafkaProducer<>(node.properties("acks", "all"), new StringSerializer(),
-                        new LongSerializer())) {
+        try (var producer = new KafkaProducer<>(node.properties("acks", "all"), new StringSerializer(),
+                new LongSerializer())) {
             admin.createTopics(List.of(StreamsInstance.NUMBERS, StreamsInstance.NAMES, StreamsInstance.COUNTS,
                     StreamsInstance.JOINED, StreamsInstance.TOTALS).stream()
                     .map(name -> new NewTopic(name, Optional.of(PARTITIONS), Optional.empty())).toList()).all().get();
@@ -99,13 +114,32 @@ public final class StreamsClient {
         }
     }
 
-    private void start(int instance, String guarantee) throws IOException {
-        File out = new File(node.folder(), "streams-" + instance);
-        instances[instance] = new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-                "-cp", System.getProperty("java.class.path"), "StreamsInstance", node.bootstrap(), "numbers-" + guarantee,
-                guarantee, out + "-state").redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(out)).start();
+    private void start(int instance) throws IOException {
+        String name = "streams-" + instance;
+        instances[instance] = node.start(name, Node.java("StreamsInstance", node.bootstrap(), APPLICATION, guarantee,
+                protocol, node.folder() + "/" + name + "-state"));
+    }
+
+    /** Waits until a streams group (KIP-1071) is stable, and each member has each task, active or standby. */
+    private void awaitTasks(int members) throws Exception {
+        if (protocol.equals("streams")) {
+            Check.eventually(List.of(GroupState.STABLE, members, TASKS, (members - 1) * TASKS), PATIENCE, () -> {
+                StreamsGroupDescription group = describe();
+                return List.of(group.groupState(), group.members().size(),
+                        count(group, StreamsGroupMemberAssignment::activeTasks),
+                        count(group, StreamsGroupMemberAssignment::standbyTasks));
+            }, "state, members, active tasks and standby tasks");
+        }
+    }
+
+    private StreamsGroupDescription describe() throws Exception {
+        return admin.describeStreamsGroups(List.of(APPLICATION)).all().get().get(APPLICATION);
+    }
+
+    private static int count(StreamsGroupDescription group,
+                             Function<StreamsGroupMemberAssignment, List<StreamsGroupMemberAssignment.TaskIds>> role) {
+        return group.members().stream().flatMap(member -> role.apply(member.assignment()).stream())
+                .mapToInt(tasks -> tasks.partitions().size()).sum();
     }
 
     private void send(KafkaProducer<String, Long> producer, int count) throws InterruptedException {

@@ -15,9 +15,9 @@ import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.state.WindowStore;
 
 /**
- * One instance of a Kafka Streams application: a windowed count, a join with a table, and running totals in a state store
- * with a changelog. Arguments: the bootstrap address, the application's id, its processing guarantee, and a folder for
- * its state.
+ * One instance of a Kafka Streams application: a windowed count, a join with a table, and running totals behind a
+ * repartition topic. Arguments: the bootstrap address, the application's id, its processing guarantee, its group
+ * protocol, and a folder for its state.
  */
 public final class StreamsInstance {
 
@@ -37,14 +37,16 @@ public final class StreamsInstance {
                 "bootstrap.servers", arguments[0],
                 "application.id", arguments[1],
                 "processing.guarantee", arguments[2],
-                "state.dir", arguments[3],
+                "group.protocol", arguments[3],
+                "state.dir", arguments[4],
                 "default.key.serde", Serdes.StringSerde.class.getName(),
                 "default.value.serde", Serdes.LongSerde.class.getName(),
                 // Without a cache, each update is sent, and none is merged with the next one.
-                "statestore.cache.max.bytes", "0",
-                // With a short timeout, other instances soon take over the tasks of a killed one.
-                "session.timeout.ms", "6000",
-                "heartbeat.interval.ms", "1000"));
+                "statestore.cache.max.bytes", "0"));
+        if (arguments[3].equals("classic")) {
+            // With a short timeout, other instances soon take over the tasks of a killed one.
+            properties.putAll(Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "1000"));
+        }
         properties.put("reconnect.backoff.max.ms", "200");
         properties.put("commit.interval.ms", "100");
         KafkaStreams streams = new KafkaStreams(topology(), properties);
@@ -71,7 +73,7 @@ public final class StreamsInstance {
                         .withRetention(Duration.ofDays(1))).toStream()
                 .map((key, count) -> KeyValue.pair(key.key() + "@" + key.window().start(), count)).to(COUNTS);
         numbers.join(builder.<String, Long>table(NAMES), (number, name) -> number * name).to(JOINED);
-        numbers.groupByKey().reduce(Long::sum, Materialized.as("totals-store")).toStream().to(TOTALS);
+        numbers.repartition().groupByKey().reduce(Long::sum, Materialized.as("totals-store")).toStream().to(TOTALS);
         return builder.build();
     }
 }

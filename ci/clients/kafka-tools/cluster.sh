@@ -20,11 +20,6 @@ reassign() { tool $tools.reassign.ReassignPartitionsCommand --bootstrap-server "
 configs() { tool kafka.admin.ConfigCommand --bootstrap-server "$bootstrap" "$@"; }
 elect() { tool $tools.LeaderElectionCommand --bootstrap-server "$bootstrap" "$@"; }
 
-# contains TEXT PART WHAT
-contains() {
-    [[ $1 == *"$2"* ]] || fail "$3: expected '$2' in: ${1:0:1500}"
-}
-
 # Prints the leader and the replicas of a topic's only partition.
 leader() { topics --describe --topic "$1" | sed -n 's/.*Leader: \([0-9-]*\).*/\1/p'; }
 replicas() { topics --describe --topic "$1" | sed -n 's/.*\tReplicas: \([0-9,]*\).*/\1/p'; }

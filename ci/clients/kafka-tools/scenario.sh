@@ -21,11 +21,6 @@ offsets() { tool $tools.GetOffsetShell "${connection[@]}" "$@"; }
 groups() { tool $tools.consumer.group.ConsumerGroupCommand "${connection[@]}" "$@" 2>>"$folder/client"; }
 dump_log() { tool $tools.DumpLogSegments "$@"; }
 
-# contains TEXT PART WHAT
-contains() {
-    [[ $1 == *"$2"* ]] || fail "$3: expected '$2' in: ${1:0:1500}"
-}
-
 with_headers_and_keys=(--reader-property parse.headers=true --reader-property parse.key=true)
 as_lines=(--formatter-property print.partition=true --formatter-property print.offset=true
     --formatter-property print.headers=true --formatter-property print.key=true --formatter-property key.separator=' ')

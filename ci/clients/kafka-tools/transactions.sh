@@ -25,11 +25,6 @@ readonly COUNT=2000 PATIENCE=100
 background=()
 trap 'kill -KILL "${background[@]}" 2>/dev/null || true; rm -rf "$scratch"' EXIT
 
-# contains TEXT PART WHAT
-contains() {
-    [[ $1 == *"$2"* ]] || fail "$3: expected '$2' in: ${1:0:1500}"
-}
-
 copy_through_kills() {
     local partition deadline=$((SECONDS + PATIENCE))
     local -a copiers=()
