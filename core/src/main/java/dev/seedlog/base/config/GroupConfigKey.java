@@ -1,7 +1,5 @@
 package dev.seedlog.base.config;
 
-import dev.seedlog.base.config.ConfigDefinition;
-import dev.seedlog.base.config.ConfigKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record GroupConfigKey(ConfigKey ofGroup, ConfigKey ofBroker, @Nullable ConfigKey min, @Nullable ConfigKey max) {
 
-    /** The keys for a name such as {@code consumer.x}, whose limits are {@code group.consumer.min.x} and {@code max.x}. */
+    /**
+     * The keys for a name such as {@code consumer.x}, whose limits are {@code group.consumer.min.x} and {@code max.x}.
+     */
     public static GroupConfigKey of(String name) {
         int dot = name.indexOf('.');
         String type = "group." + name.substring(0, dot);

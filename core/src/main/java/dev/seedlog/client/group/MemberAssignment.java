@@ -14,7 +14,8 @@ import java.util.function.BiPredicate;
 
 /**
  * The partitions that the coordinator has assigned to a member, and those that the member owns (KIP-848). The
- * coordinator names topics by id and the consumer by name, so the member owns a partition only once metadata has its id.
+ * coordinator names topics by id and the consumer by name, so the member owns a partition only once metadata has its
+ * id.
  */
 final class MemberAssignment {
 

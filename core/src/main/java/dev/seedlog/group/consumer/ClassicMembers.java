@@ -123,7 +123,9 @@ final class ClassicMembers {
         return decision.splittable(mustJoin ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE);
     }
 
-    /** An eager member revokes all partitions to join, so a waiting member joins only when it can get all of its own. */
+    /**
+     * An eager member revokes all partitions to join, so a waiting member joins only when it can get all of its own.
+     */
     private static boolean mustJoin(ConsumerGroup group, ModernMember<Uuid, ConsumerMetadata> member) {
         return member.current().epoch() < group.targetEpoch().epoch() || switch (member.current().state()) {
             case STABLE -> false;

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Encodes the records of {@code __consumer_offsets}. A key starts with the number of its type, a value with its
  * version.
  *
- * <p>The records of modern groups have only version 0. Other values have version 3, which every Kafka since 2.1 reads. Offsets with their own expiry need version 1. Offsets
- * with a topic id have version 4, which every Kafka since 3.5 reads (KIP-915).
+ * <p>The records of modern groups have only version 0. Other values have version 3, which every Kafka since 2.1 reads.
+ * Offsets with their own expiry need version 1. Offsets with a topic id have version 4, which every Kafka since 3.5
+ * reads (KIP-915).
  */
 public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
 

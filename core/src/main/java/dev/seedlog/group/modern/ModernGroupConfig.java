@@ -6,8 +6,8 @@ import dev.seedlog.base.config.GroupConfigKey;
 import dev.seedlog.group.DynamicGroupConfig;
 
 /**
- * The settings that each type of modern groups has under its own name, such as {@code group.consumer.session.timeout.ms}.
- * A group can override the times, within the broker's limits.
+ * The settings that each type of modern groups has under its own name, such as {@code
+ * group.consumer.session.timeout.ms}. A group can override the times, within the broker's limits.
  */
 public class ModernGroupConfig {
 

@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the records of one type of modern groups. Compaction removes earlier records, so any value can be the first of
- * its group or member, and a tombstone may find nothing to delete. In all methods, a null value is a tombstone.
+ * Applies the records of one type of modern groups. Compaction removes earlier records, so any value can be the first
+ * of its group or member, and a tombstone may find nothing to delete. In all methods, a null value is a tombstone.
  *
  * @param <G> the groups of the type
  */

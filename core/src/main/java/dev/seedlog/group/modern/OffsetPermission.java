@@ -32,7 +32,9 @@ public final class OffsetPermission {
         requireEpoch(member, request, keyOf, staleError(member));
     }
 
-    /** Like {@link #requireCommit}, for a transaction. Producers know only ILLEGAL_GENERATION, and may name no member. */
+    /**
+     * Like {@link #requireCommit}, for a transaction. Producers know only ILLEGAL_GENERATION, and may name no member.
+     */
     public static <K extends Comparable<K>> void requireTransactionalCommit(ModernGroup<K, ?> group,
             OffsetCommitRequest request, Function<OffsetCommitRequest.OffsetCommitRequestTopic, @Nullable K> keyOf) {
         boolean isAnonymous = request.generationIdOrMemberEpoch() < 0

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 
 /**
  * Assigns the tasks of a streams group. The numbers of active tasks of any two members differ by at most one. Within
- * that, a task stays with its member, or else goes to a process that has its state. The standby tasks of a stateful task
- * are in other processes than the active one and each other, as far as there are processes.
+ * that, a task stays with its member, or else goes to a process that has its state. The standby tasks of a stateful
+ * task are in other processes than the active one and each other, as far as there are processes.
  */
 final class StickyAssignor {
 

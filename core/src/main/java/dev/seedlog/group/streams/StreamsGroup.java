@@ -146,14 +146,16 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     }
 
     /**
-     * The EndpointInformationEpoch, which clients only send back. It is a hash of the endpoints and their tasks, and not
-     * a counter, so that it also tells a change across a failover.
+     * The EndpointInformationEpoch, which clients only send back. It is a hash of the endpoints and their tasks, and
+     * not a counter, so that it also tells a change across a failover.
      */
     int endpointsEpoch() {
         return endpointsHash == 0 ? 0 : (endpointsHash + Long.hashCode(metadataHash())) >>> 1;
     }
 
-    /** An active task has one owner. The threads of a process share its state, so only one of them has it in any role. */
+    /**
+     * An active task has one owner. The threads of a process share its state, so only one of them has it in any role.
+     */
     @Override
     public boolean isUnreleased(ModernMember<TaskKey, StreamsMetadata> member, TaskKey key, int partition) {
         boolean isOwn = Stream.of(TaskKey.Role.values())

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Visits every reachable state of a small group: all targets, all orders of heartbeats, revocations and departures, with
- * and without lost responses and lists of owned partitions. Sets of partitions are bit masks.
+ * Visits every reachable state of a small group: all targets, all orders of heartbeats, revocations and departures,
+ * with and without lost responses and lists of owned partitions. Sets of partitions are bit masks.
  */
 class ReconciliationTest {
 

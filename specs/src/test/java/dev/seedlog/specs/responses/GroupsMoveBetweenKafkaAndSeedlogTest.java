@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Apache Kafka and Seedlog take over each other's consumer and streams groups from the same directory. No epoch changes,
- * so the records and the hash of the topics are the same.
+ * Apache Kafka and Seedlog take over each other's consumer and streams groups from the same directory. No epoch
+ * changes, so the records and the hash of the topics are the same.
  */
 @Tag("apache-kafka")
 @Tag("slow")

@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the streams group. It takes a while to revoke tasks, sometimes beyond its rebalance timeout. Now and then it
- * leaves, or dies without a word, and starts again with a new member id.
+ * A member of the streams group. It takes a while to revoke tasks, sometimes beyond its rebalance timeout. Now and then
+ * it leaves, or dies without a word, and starts again with a new member id.
  */
 final class StreamThread implements AdminListener<StreamsGroupHeartbeatResponse> {
 
