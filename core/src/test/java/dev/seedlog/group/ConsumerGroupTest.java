@@ -309,6 +309,14 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void aLoadedGroupWithAStaleTargetContinuesAboveTheBudget() {
+        stabilize(story, a, b);
+        b.leave(-1);
+        story.budget(1);
+        assertEquals("orders-0 orders-1", a.heartbeat().assigned());
+    }
+
+    @Test
     void theMemberThatSubscribesToTooManyPartitionsIsRejectedAndNotTheOthers() {
         story.metadata.topic("wide", 2_000);
         story.budget(50_000);

@@ -88,6 +88,13 @@ class RegexSubscriptionTest {
     }
 
     @Test
+    void aLoadedGroupContinuesAboveTheBudget() {
+        a.heartbeat();
+        story.budget(1);
+        assertEquals(ErrorCode.NONE, a.tryHeartbeat());
+    }
+
+    @Test
     void invalidAndExplosivePatternsAreRejected() {
         a.heartbeat();
         for (String regex : List.of("[", "(?=log)", "((a{1000}){1000}){1000}")) {

@@ -206,6 +206,13 @@ class StreamsGroupTest {
     }
 
     @Test
+    void aLoadedGroupContinuesAboveTheBudget() {
+        a.heartbeat();
+        story.budget(1);
+        assertEquals(ErrorCode.NONE, a.tryHeartbeat());
+    }
+
+    @Test
     void aFullGroupRejectsNewMembers() {
         story.metadata.set("group.streams.max.size", 1);
         a.heartbeat();

@@ -119,7 +119,11 @@ public final class ConsumerGroups implements Groups, ClassicApis {
 
     @Override
     public void activate(String groupId, DecisionBuilder<GroupRecord> decision) {
-        ConsumerDraft.of(context, config, groupId, decision).startTimers();
+        ConsumerDraft draft = ConsumerDraft.of(context, config, groupId, decision);
+        draft.startTimers();
+        // The subscribed partitions count from now on, so that the next heartbeat does not grow the group.
+        draft.currentMetadataHash();
+        context.groups().putIfAccepted(draft.group(), decision);
         Downgrade.scheduleIfAllowed(context, config, require(groupId), decision);
     }
 

@@ -56,7 +56,7 @@ record GroupSubscriptions(TreePMap<Subscription, Shared> distinct, Multiset<Stri
         return new GroupSubscriptions(distinct,
                 topics.plusAll(requireNonNullElse(matches, List.of()), 1).plusAll(matches(regex), -1), regexes,
                 matches == null ? resolved.minus(regex) : resolved.plus(regex, matches),
-                sizeBytes + sizeBytes(regex, matches) - sizeBytes(regex, before));
+                sizeBytes + resolvedBytes(regex, matches) - resolvedBytes(regex, before));
     }
 
     /** The topics that a regular expression selects, sorted. An expression that is not resolved yet selects none. */
@@ -72,10 +72,11 @@ record GroupSubscriptions(TreePMap<Subscription, Shared> distinct, Multiset<Stri
         return resolved.keySet().containsAll(regexes.values());
     }
 
-    private static long sizeBytes(String regex, @Nullable List<String> names) {
-        if (names == null) {
-            return 0;
-        }
+    private long resolvedBytes(String regex, @Nullable List<String> matches) {
+        return matches == null ? 0 : RegexScan.OVERHEAD_BYTES + sizeBytes(regex, matches);
+    }
+
+    private static long sizeBytes(String regex, List<String> names) {
         long sum = 2 * ENTRY_BYTES + StateBudget.sizeBytes(regex);
         for (String name : names) {
             sum += ENTRY_BYTES + StateBudget.sizeBytes(name);

@@ -25,7 +25,8 @@ final class RegexScan {
     private static final int STEPS_PER_NAME = 200;
     /** A changed ACL causes a scan of all topics at most this often. */
     private static final long MIN_FULL_SCAN_INTERVAL_NANOS = Nanos.ofMillis(10_000);
-    private static final int OVERHEAD_BYTES = 256;
+    /** The size of a finished scan. It counts with its resolved expression, so a failover changes no size. */
+    static final int OVERHEAD_BYTES = 256;
     private static final int MATCH_BYTES = 8;
     private static final int PATTERN_STEP_BYTES = 128;
 
@@ -118,8 +119,8 @@ final class RegexScan {
         return new RegexScan(createdCount, lastFull, null);
     }
 
-    /** An upper bound of the heap that this scan takes. The names belong to the metadata. */
+    /** An upper bound of the heap that this scan takes until it is finished. The names belong to the metadata. */
     long sizeBytes() {
-        return OVERHEAD_BYTES + (work == null ? 0 : work.sizeBytes);
+        return work == null ? 0 : OVERHEAD_BYTES + work.sizeBytes;
     }
 }

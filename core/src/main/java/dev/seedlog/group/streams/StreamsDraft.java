@@ -60,6 +60,20 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
     }
 
     /**
+     * Resumes a loaded group. Its tasks count against the budget from now on. Otherwise the next heartbeat would grow
+     * the group, and a full budget would reject it.
+     */
+    void activate() {
+        startTimers();
+        try {
+            group.configure(context.env().topics());
+            context.groups().putIfAccepted(group, decision());
+        } catch (RejectedException e) {
+            // The topology is missing or invalid, which each heartbeat reports.
+        }
+    }
+
+    /**
      * Takes the topology of a member that is about to join. The first member of an empty group decides it, and starts
      * the initial delay. A later member may have a topology of an older epoch.
      *

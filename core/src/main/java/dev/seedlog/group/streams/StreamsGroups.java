@@ -69,7 +69,7 @@ public final class StreamsGroups implements Groups {
 
     @Override
     public void activate(String groupId, DecisionBuilder<GroupRecord> decision) {
-        StreamsDraft.of(context, config, groupId, decision).startTimers();
+        StreamsDraft.of(context, config, groupId, decision).activate();
     }
 
     @Override
