@@ -7,6 +7,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Members of a consumer group subscribe by a regular expression. */
@@ -92,6 +93,25 @@ class RegexSubscriptionTest {
         a.heartbeat();
         story.budget(1);
         assertEquals(ErrorCode.NONE, a.tryHeartbeat());
+    }
+
+    @Test
+    void theTopicsOfAPatternCountForEachDistinctSubscription() {
+        for (int i = 0; i < 500; i++) {
+            story.metadata.topic("log-" + i, 1);
+        }
+        story.budget(500_000);
+        a.heartbeat();
+        long aloneBytes = story.sizeBytes();
+        List<ModernConsumer> others = IntStream.range(0, 50)
+                .mapToObj(i -> new ModernConsumer(story, "m" + i).pattern("log-.*")).toList();
+        others.forEach(ModernConsumer::heartbeat);
+
+        List<ErrorCode> errors = IntStream.range(0, others.size())
+                .mapToObj(i -> others.get(i).subscribe("missing-" + i).tryHeartbeat()).distinct().toList();
+        assertEquals(List.of(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION), errors);
+        others.forEach(member -> member.leave(-1));
+        assertEquals(aloneBytes, story.sizeBytes());
     }
 
     @Test

@@ -47,7 +47,8 @@ record GroupSubscriptions(TreePMap<Subscription, Shared> distinct, Multiset<Stri
         }
         return new GroupSubscriptions(next, topics.plusAll(subscription.topics(), sign),
                 regexes.plus(subscription.regex().isEmpty() ? null : subscription.regex(), sign), resolved,
-                sizeBytes + sign * sizeBytes(subscription.regex(), subscription.topics()));
+                sizeBytes + sign * (sizeBytes(subscription.regex(), subscription.topics())
+                        + assignorBytes(matches(subscription.regex()))));
     }
 
     /** These subscriptions with the topics of a regular expression; null removes them. */
@@ -73,7 +74,13 @@ record GroupSubscriptions(TreePMap<Subscription, Shared> distinct, Multiset<Stri
     }
 
     private long resolvedBytes(String regex, @Nullable List<String> matches) {
-        return matches == null ? 0 : RegexScan.OVERHEAD_BYTES + sizeBytes(regex, matches);
+        return matches == null ? 0
+                : RegexScan.OVERHEAD_BYTES + sizeBytes(regex, matches) + regexes.count(regex) * assignorBytes(matches);
+    }
+
+    /** An assignment takes heap and time for each match in each distinct subscription that has the expression. */
+    private static long assignorBytes(List<String> matches) {
+        return (long) ENTRY_BYTES * matches.size();
     }
 
     private static long sizeBytes(String regex, List<String> names) {
