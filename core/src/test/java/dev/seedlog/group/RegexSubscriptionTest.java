@@ -1,8 +1,10 @@
 package dev.seedlog.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.machine.Decision;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
 import java.util.ArrayList;
@@ -112,6 +114,16 @@ class RegexSubscriptionTest {
         assertEquals(List.of(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION), errors);
         others.forEach(member -> member.leave(-1));
         assertEquals(aloneBytes, story.sizeBytes());
+    }
+
+    @Test
+    void aDroppedPatternLeavesNoScanBehind() {
+        for (int i = 0; i < 10_000; i++) {
+            story.metadata.topic("other-" + i, 1);
+        }
+        a.heartbeat().pattern("").heartbeat();
+        long deadlineNanos = story.submit(groups -> at -> Decision.immediate(groups.nextDeadlineNanos())).response();
+        assertTrue(deadlineNanos > story.clock.nanoTime(), "a timer keeps the scan, which no budget counts");
     }
 
     @Test

@@ -84,7 +84,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     protected void metadataRemoved(ConsumerMetadata metadata) {
         String regex = metadata.subscription().regex();
         if (group.subscriptions().regexes().count(regex) == 0) {
-            group.setScan(regex, null);
+            RegexResolver.dropScan(context, this, regex);
             if (group.subscriptions().resolved().containsKey(regex)) {
                 group.resolve(regex, null);
                 append(group.records().regex(regex, null, 0));

@@ -53,6 +53,13 @@ final class RegexResolver {
         }
     }
 
+    /** Ends the scan for an expression without subscribers. Its timer would keep it in the heap, outside the budget. */
+    static void dropScan(GroupContext context, ConsumerDraft draft, String regex) {
+        ScanTimer timer = new ScanTimer(draft.group().id(), regex);
+        draft.group().setScan(regex, null);
+        draft.decision().change(() -> context.timers().cancel(timer));
+    }
+
     private RegexScan next(@Nullable RegexScan last, ConsumerGroup group, String regex, Predicate<String> mayDescribe,
             long nowNanos) {
         TopicTracker tracker = context.env().topics();
