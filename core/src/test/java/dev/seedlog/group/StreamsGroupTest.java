@@ -141,6 +141,13 @@ class StreamsGroupTest {
     }
 
     @Test
+    void aMemberCreatesNoTopicsOfATopologyThatItHasNotSent() {
+        a.topology(1, reading("0", "orders").stateChangelogTopics(List.of(internal("planted", 0))).build());
+        assertEquals(List.of("planted:2"), a.heartbeat().missingTopics());
+        assertEquals(List.of(), b.heartbeat().missingTopics());
+    }
+
+    @Test
     void anActiveTaskMovesOnlyAfterItsRevocationAndFencesOlderCommits() {
         a.heartbeat();
         story.pass(ModernConsumer.INTERVAL_MS);

@@ -68,7 +68,10 @@ final class StreamsGroupHeartbeat {
                     .standbyTasks(tasks(assigned, TaskKey.Role.STANDBY))
                     .warmupTasks(tasks(assigned, TaskKey.Role.WARMUP));
         }
-        return decision.splittable(new StreamsHeartbeatResult(response.build(), configured.missing()));
+        // Topics are created with this client's permissions, so another member's topology must not name them.
+        boolean isOwnTopology = member.metadata().topologyEpoch() == configured.topology().epoch();
+        return decision.splittable(
+                new StreamsHeartbeatResult(response.build(), isOwnTopology ? configured.missing() : List.of()));
     }
 
     private StreamsHeartbeatResult leave(StreamsGroupHeartbeatRequest request, DecisionBuilder<GroupRecord> decision) {
