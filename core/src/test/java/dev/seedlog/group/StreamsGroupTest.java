@@ -220,6 +220,17 @@ class StreamsGroupTest {
     }
 
     @Test
+    void aShutdownEndsWhenAllStaticMembersHaveStopped() {
+        stabilize(story, a.with(next -> next.instanceId("first")), b.with(next -> next.instanceId("second")));
+        a.with(next -> next.shutdownApplication(true)).epoch(-2).heartbeat();
+        assertEquals(List.of(SHUTDOWN_APPLICATION), b.heartbeat().status());
+        b.epoch(-2).heartbeat();
+
+        StreamsThread restarted = new StreamsThread(story, "c", "one").with(next -> next.instanceId("first"));
+        assertEquals(List.of(), restarted.heartbeat().status());
+    }
+
+    @Test
     void aFullGroupRejectsNewMembers() {
         story.metadata.set("group.streams.max.size", 1);
         a.heartbeat();

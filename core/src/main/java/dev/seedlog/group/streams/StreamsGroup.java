@@ -4,6 +4,7 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.TopicTracker;
 import dev.seedlog.group.modern.Assignment;
+import dev.seedlog.group.modern.CurrentAssignment;
 import dev.seedlog.group.modern.ModernGroup;
 import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.group.modern.OwnerCounts;
@@ -30,6 +31,7 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     private int standbyReplicas = NONE;
     private OwnerCounts<ProcessKey> ownersInProcess = OwnerCounts.empty();
     private int endpointsHash;
+    private int runningMembers;
 
     // The fields below are in no record.
     private @Nullable ConfiguredTopology configured;
@@ -58,6 +60,7 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
         standbyReplicas = other.standbyReplicas;
         ownersInProcess = other.ownersInProcess;
         endpointsHash = other.endpointsHash;
+        runningMembers = other.runningMembers;
         configured = other.configured;
         topicsVersion = other.topicsVersion;
         delayEndNanos = other.delayEndNanos;
@@ -136,7 +139,7 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
         delayEndNanos = endNanos;
     }
 
-    /** The member that has asked all others to shut down. The request ends when the group is empty. */
+    /** The member that has asked all others to shut down. The request ends when all members have stopped. */
     @Nullable String shutdownRequester() {
         return shutdownRequester;
     }
@@ -173,7 +176,13 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
             ownersInProcess = ownersInProcess.replace(inProcess(before), inProcess(after));
             endpointsHash += endpointHash(after) - endpointHash(before);
         }
-        shutdownRequester = isEmpty() ? null : shutdownRequester;
+        runningMembers += (isRunning(after) ? 1 : 0) - (isRunning(before) ? 1 : 0);
+        shutdownRequester = runningMembers == 0 ? null : shutdownRequester;
+    }
+
+    /** A static member stays in the group while its process is down. */
+    private static boolean isRunning(@Nullable ModernMember<TaskKey, StreamsMetadata> member) {
+        return member != null && member.current().epoch() != CurrentAssignment.AWAY_EPOCH;
     }
 
     private static Assignment<ProcessKey> inProcess(@Nullable ModernMember<TaskKey, StreamsMetadata> member) {
