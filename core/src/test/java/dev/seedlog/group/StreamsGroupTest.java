@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest.CopartitionGroup;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest.Subtopology;
+import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +127,17 @@ class StreamsGroupTest {
         assertEquals(ErrorCode.INVALID_REQUEST,
                 a.topology(0, reading("0").sourceTopicRegex(List.of(".*")).build()).tryHeartbeat());
         assertEquals(List.of(), story.log.records());
+    }
+
+    @Test
+    void aLongSubtopologyIdIsNotCopiedForEachJoin() {
+        a.topology(0, reading("x".repeat(32_000), "orders")
+                .copartitionGroups(Collections.nCopies(49_000, CopartitionGroup.builder().build())).build());
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+        assertEquals(ErrorCode.STREAMS_INVALID_TOPOLOGY, a.tryHeartbeat());
+        long allocatedBytes = threads.getCurrentThreadAllocatedBytes() - beforeBytes;
+        assertTrue(allocatedBytes < 200_000_000, allocatedBytes + " bytes");
     }
 
     @Test

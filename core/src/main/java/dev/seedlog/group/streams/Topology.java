@@ -63,11 +63,10 @@ final class Topology {
         }
         subtopology.repartitionSourceTopics().forEach(topic -> check(topic.partitions() >= 0,
                 "Repartition topic " + topic.name() + " has a negative partition count."));
-        for (StreamsGroupTopologyValue.CopartitionGroup group : subtopology.copartitionGroups()) {
-            check(areIndexes(group.sourceTopics(), subtopology.sourceTopics())
-                    && areIndexes(group.repartitionSourceTopics(), subtopology.repartitionSourceTopics()),
-                    "A copartition group of subtopology " + id + " refers to a topic that the subtopology lacks.");
-        }
+        check(subtopology.copartitionGroups().stream()
+                .allMatch(group -> areIndexes(group.sourceTopics(), subtopology.sourceTopics())
+                        && areIndexes(group.repartitionSourceTopics(), subtopology.repartitionSourceTopics())),
+                "A copartition group of subtopology " + id + " refers to a topic that the subtopology lacks.");
     }
 
     private static boolean areIndexes(List<? extends Number> indexes, List<?> of) {
