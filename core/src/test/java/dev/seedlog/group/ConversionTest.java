@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.group.classic.EmbeddedProtocol;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import dev.seedlog.wire.message.JoinGroupResponse;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -149,6 +152,21 @@ class ConversionTest {
         startClassicGroup(GroupStory.bytes("mine"));
         assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
         assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+    }
+
+    @Test
+    void aSubscriptionWithTooManyElementsIsNotRead() {
+        BufferSlice huge = EmbeddedProtocol.write(ConsumerProtocolSubscription.builder().ownedPartitions(
+                Collections.nCopies(300_000, ConsumerProtocolSubscription.TopicPartition.builder().build())).build(),
+                (short) 3);
+        Participant hostile = story.participant("hostile").knowsOnly("range", huge);
+        hostile.joinWithId();
+        story.pass(2 * GroupStory.DELAY_MS);
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, modern.tryHeartbeat());
+
+        hostile.leave();
+        modern.heartbeat();
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, Participant.rejectionOf(hostile.join()));
     }
 
     @Test

@@ -17,29 +17,32 @@ public final class EmbeddedProtocol {
     /** The protocol type of consumers. */
     public static final String TYPE = "consumer";
 
+    /** The same limit as for a request, which has counted these bytes as a single field. */
+    private static final int MAX_ELEMENTS = 250_000;
+
     private EmbeddedProtocol() {
     }
 
     /**
      * Reads a subscription.
      *
-     * @throws WireFormatException if it is malformed
+     * @throws WireFormatException if it is malformed or has too many elements
      */
     public static ConsumerProtocolSubscription subscription(BufferSlice bytes) {
-        WireReader in = new WireReader().wrap(bytes);
+        WireReader in = new WireReader().wrap(bytes).limitElements(MAX_ELEMENTS);
         return ConsumerProtocolSubscription.read(in, readVersion(in, ConsumerProtocolSubscription.HIGHEST_VERSION));
     }
 
     /**
      * Reads an assignment. No bytes mean no partitions.
      *
-     * @throws WireFormatException if it is malformed
+     * @throws WireFormatException if it is malformed or has too many elements
      */
     public static ConsumerProtocolAssignment assignment(BufferSlice bytes) {
         if (bytes.lengthBytes() == 0) {
             return ConsumerProtocolAssignment.builder().build();
         }
-        WireReader in = new WireReader().wrap(bytes);
+        WireReader in = new WireReader().wrap(bytes).limitElements(MAX_ELEMENTS);
         return ConsumerProtocolAssignment.read(in, readVersion(in, ConsumerProtocolAssignment.HIGHEST_VERSION));
     }
 
