@@ -76,6 +76,9 @@ class StreamsGroupTest {
         story.metadata.topic("orders", 3);
         assertEquals(List.of(MISSING_INTERNAL_TOPICS), a.heartbeat().status());
         assertEquals(List.of("counts:3"), a.missingTopics());
+        assertEquals(List.of(), a.heartbeat().missingTopics(), "an attempt has just begun");
+        story.pass(500);
+        assertEquals(List.of("counts:3"), a.heartbeat().missingTopics());
 
         story.metadata.topic("counts", 3);
         assertEquals(List.of("0_0", "0_1", "0_2"), a.heartbeat().active());

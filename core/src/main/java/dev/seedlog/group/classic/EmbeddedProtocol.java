@@ -18,7 +18,7 @@ public final class EmbeddedProtocol {
     public static final String TYPE = "consumer";
 
     /** The same limit as for a request, which has counted these bytes as a single field. */
-    private static final int MAX_ELEMENTS = 250_000;
+    static final int MAX_ELEMENTS = 250_000;
 
     private EmbeddedProtocol() {
     }

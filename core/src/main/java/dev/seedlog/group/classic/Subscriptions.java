@@ -23,7 +23,8 @@ final class Subscriptions {
         SortedSet<String> topics = new TreeSet<>();
         for (Member member : members) {
             try {
-                WireReader in = new WireReader().wrap(member.metadata(protocol));
+                WireReader in =
+                        new WireReader().wrap(member.metadata(protocol)).limitElements(EmbeddedProtocol.MAX_ELEMENTS);
                 if (in.readInt16("subscription version") < OLDEST_VERSION) {
                     return null;
                 }

@@ -1,6 +1,7 @@
 package dev.seedlog.group.streams;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.TopicTracker;
 import dev.seedlog.group.modern.Assignment;
@@ -25,6 +26,8 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
 
     /** A task takes more heap than a partition, because it has its own key and a second count. */
     private static final int PARTITIONS_PER_TASK = 2;
+    /** Limits the CreateTopics requests of a large group whose topics cannot be created. */
+    private static final long CREATION_INTERVAL_NANOS = Nanos.ofMillis(500);
 
     private @Nullable Topology topology;
     private int validatedTopologyEpoch = NONE;
@@ -37,6 +40,7 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     private @Nullable ConfiguredTopology configured;
     private long topicsVersion;
     private long delayEndNanos = Long.MIN_VALUE;
+    private long nextCreationNanos = Long.MIN_VALUE;
     private @Nullable String shutdownRequester;
 
     /** The tasks of one subtopology in one process, in any role. */
@@ -64,6 +68,7 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
         configured = other.configured;
         topicsVersion = other.topicsVersion;
         delayEndNanos = other.delayEndNanos;
+        nextCreationNanos = other.nextCreationNanos;
         shutdownRequester = other.shutdownRequester;
     }
 
@@ -137,6 +142,15 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
 
     void delayUntil(long endNanos) {
         delayEndNanos = endNanos;
+    }
+
+    /** Starts an attempt to create the internal topics, unless another member has just started one. */
+    boolean tryBeginCreation(long nowNanos) {
+        if (nowNanos < nextCreationNanos) {
+            return false;
+        }
+        nextCreationNanos = nowNanos + CREATION_INTERVAL_NANOS;
+        return true;
     }
 
     /** The member that has asked all others to shut down. The request ends when all members have stopped. */

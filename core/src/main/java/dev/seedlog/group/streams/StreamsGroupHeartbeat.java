@@ -57,6 +57,10 @@ final class StreamsGroupHeartbeat {
         if (request.shutdownApplication()) {
             draft.group().requestShutdown(memberId);
         }
+        // Topics are created with this client's permissions, so another member's topology must not name them.
+        boolean createsTopics = !configured.missing().isEmpty()
+                && member.metadata().topologyEpoch() == configured.topology().epoch()
+                && draft.group().tryBeginCreation(at.nowNanos());
         draft.renewSession(member);
         draft.finish();
         var response = response(request, draft.group(), member).status(status(draft.group(), member, configured, at));
@@ -68,10 +72,8 @@ final class StreamsGroupHeartbeat {
                     .standbyTasks(tasks(assigned, TaskKey.Role.STANDBY))
                     .warmupTasks(tasks(assigned, TaskKey.Role.WARMUP));
         }
-        // Topics are created with this client's permissions, so another member's topology must not name them.
-        boolean isOwnTopology = member.metadata().topologyEpoch() == configured.topology().epoch();
         return decision.splittable(
-                new StreamsHeartbeatResult(response.build(), isOwnTopology ? configured.missing() : List.of()));
+                new StreamsHeartbeatResult(response.build(), createsTopics ? configured.missing() : List.of()));
     }
 
     private StreamsHeartbeatResult leave(StreamsGroupHeartbeatRequest request, DecisionBuilder<GroupRecord> decision) {

@@ -102,6 +102,7 @@ class StreamsGroupApisTest extends SingleNodeTest {
             String detail = join(group, "compact").status().get(0).statusDetail();
             assertTrue(detail.toLowerCase(Locale.ROOT).contains("authoriz"), detail);
             acl(group + "-store", CREATE, ALLOW);
+            cluster.runFor(Duration.ofSeconds(1));
             join(group, "compact");
             assertEquals(1, join(group, "compact").activeTasks().size());
         }
