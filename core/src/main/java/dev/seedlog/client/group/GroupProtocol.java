@@ -44,7 +44,7 @@ public enum GroupProtocol {
     }
 
     /** The assignor that heartbeats of the consumer protocol ask for; null for the default. */
-    @Nullable String serverAssignor() {
+    public @Nullable String serverAssignor() {
         return assignorName;
     }
 

@@ -6,6 +6,7 @@ import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.produce.ProducerSettings;
 import dev.seedlog.sim.workload.client.Workload;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -41,6 +42,11 @@ final class ClientBuilder {
                 .replaceAll(".*kafka-clients-|\\.jar$", "");
     }
 
+    /** Whether the library has the consumer protocol (KIP-848). Version 3 has only a preview. */
+    static boolean hasConsumerProtocol() {
+        return !version().startsWith("3.");
+    }
+
     ClientBuilder set(String name, Object value) {
         configs.put(name, value.toString());
         return this;
@@ -48,8 +54,13 @@ final class ClientBuilder {
 
     ClientBuilder inGroup(GroupSettings group) {
         set("group.id", group.groupId());
-        set("session.timeout.ms", group.sessionTimeoutMs());
         set("max.poll.interval.ms", group.rebalanceTimeoutMs());
+        if (!group.protocol().isClassic()) {
+            Optional.ofNullable(group.protocol().serverAssignor())
+                    .ifPresent(assignor -> set("group.remote.assignor", assignor));
+            return set("group.protocol", "consumer");
+        }
+        set("session.timeout.ms", group.sessionTimeoutMs());
         set("heartbeat.interval.ms", group.heartbeatIntervalMs());
         return set("partition.assignment.strategy",
                 (group.protocol().cooperative() ? CooperativeStickyAssignor.class : RangeAssignor.class).getName());

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
@@ -38,7 +39,7 @@ final class Poller {
     private final boolean isFromEarliest;
     private final Map<TopicPartition, Long> positions = new LinkedHashMap<>();
     private final Map<TopicPartition, LongConsumer> awaitingCommitted = new HashMap<>();
-    private boolean hasReadCorruptData;
+    private boolean isUnusable;
 
     Poller(KafkaConsumer<byte[], byte[]> consumer, Recorder recorder, PollRecorder polls, boolean isFromEarliest) {
         this.consumer = consumer;
@@ -90,9 +91,12 @@ final class Poller {
         return KafkaTypes.keyOf(recorder, KafkaTypes.partitionOf(partition));
     }
 
-    /** Whether the consumer must be replaced: it keeps a corrupt batch, and does not fetch it again. */
-    boolean hasReadCorruptData() {
-        return hasReadCorruptData;
+    /**
+     * Whether the consumer must be replaced. It keeps a corrupt batch, and does not fetch it again. With the consumer
+     * protocol, it also never joins again if its group was deleted or became a classic one after it was fenced.
+     */
+    boolean isUnusable() {
+        return isUnusable;
     }
 
     ConsumerRecords<byte[], byte[]> poll() {
@@ -116,6 +120,8 @@ final class Poller {
                 polls.outOfRange(keyOf(partition), offset, true);
                 reset(partition, true);
             });
+        } catch (GroupIdNotFoundException e) {
+            isUnusable = true;
         } catch (KafkaException e) {
             onFailed(e);
         }
@@ -173,6 +179,6 @@ final class Poller {
                 .filter(each -> message.matches("(?is)(?=.*corrupt).* " + each + "\\b.*")).findFirst()
                 .orElseThrow(() -> failure);
         recorder.corrupt(KafkaTypes.partitionOf(partition), position(partition), message);
-        hasReadCorruptData = true;
+        isUnusable = true;
     }
 }

@@ -7,13 +7,13 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.sim.workload.Substitutes;
 import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.group.MemberRecorder;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.plan.ClientKind;
 import dev.seedlog.simjvm.SimulatedJvm;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A client of a plan as a Java process. Its fields outlive a kill, so that {@link #died} can complete the history. */
@@ -26,9 +26,14 @@ abstract class RealClient implements Substitutes.Program {
 
     final Workload workload;
     final Recorder recorder;
-    private final Function<SimulatedJvm.Main, NodeProgram> launcher;
+    private final Launcher launcher;
 
-    RealClient(Function<SimulatedJvm.Main, NodeProgram> launcher, Workload workload) {
+    /** Creates a process. {@code member} records its heartbeats, if it joins a group. */
+    interface Launcher {
+        NodeProgram launch(SimulatedJvm.Main main, @Nullable MemberRecorder member);
+    }
+
+    RealClient(Launcher launcher, Workload workload) {
         this.launcher = launcher;
         this.workload = workload;
         this.recorder = workload.recorder();
@@ -37,14 +42,19 @@ abstract class RealClient implements Substitutes.Program {
     /** The main method of the process. All topics exist. */
     abstract void run(RandomSource random) throws InterruptedException;
 
+    /** The recorder of its membership; null if it joins no group. */
+    @Nullable MemberRecorder member() {
+        return null;
+    }
+
     @Override
     public final ShardProgram createShard(ShardEnv env, NodeControl control) {
-        return launcher.apply(() -> {
+        return launcher.launch(() -> {
             while (!workload.topicsCreated()) {
                 Thread.sleep(WAIT_FOR_TOPICS_MS);
             }
             run(env.random().fork("client"));
-        }).createShard(env, control);
+        }, member()).createShard(env, control);
     }
 
     @Override

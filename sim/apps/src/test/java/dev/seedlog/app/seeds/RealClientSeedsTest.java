@@ -2,6 +2,7 @@ package dev.seedlog.app.seeds;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.group.GroupProtocol;
@@ -33,6 +34,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs Seedlog's seeds with Kafka's own clients. {@code ci/real-client-seeds.sh} describes the system properties. */
 class RealClientSeedsTest {
@@ -47,16 +50,19 @@ class RealClientSeedsTest {
 
     private final RealWork work = new RealWork();
 
-    @Test
-    void aSeedWithEveryKindOfClientPassesAndRepeats() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSeedWithEveryKindOfClientPassesAndRepeats(boolean isClassic) throws IOException {
+        assumeTrue(isClassic || ClientBuilder.hasConsumerProtocol());
         Plan plan = Stream.iterate(1L, seed -> seed + 1).map(SwarmDraw::draw)
                 .filter(drawn -> drawn.topology().isSole() && OptionalClient.of(drawn).isEmpty())
                 .map(RealClientSeedsTest::shortened)
-                .filter(drawn -> drawn.workload().clients().size() == RealClient.KINDS.size()).findFirst()
+                .filter(drawn -> drawn.workload().clients().size() == RealClient.KINDS.size())
+                .filter(drawn -> hasOneProtocol(drawn, isClassic)).findFirst()
                 .orElseThrow();
 
         assertTrue(passes(run(plan, true)), "the output has the report");
-        assertEquals(List.of(), work.missing());
+        assertEquals(List.of(), work.missing(!isClassic));
     }
 
     @Test
@@ -70,7 +76,7 @@ class RealClientSeedsTest {
         OpenSeeds clientBugs = OpenSeeds.read(Path.of("../../specs/regressions/kafka-clients"));
         List<Long> failed = new ArrayList<>();
         for (long seed : seeds) {
-            Run run = run(withClassicPipelines(SwarmDraw.draw(seed)), seed % TWICE_EVERY == 0);
+            Run run = run(draw(seed), seed % TWICE_EVERY == 0);
             if (clientBugs.judge(run.result()).verdict() == Verdict.SKIPPED) {
                 System.out.println(clientBugs.reason(seed));
             } else if (!passes(run)) {
@@ -80,7 +86,8 @@ class RealClientSeedsTest {
         System.out.println("successful operations of kafka-clients " + VERSION + ": " + work);
 
         assertEquals(List.of(), failed, "failed seeds");
-        assertTrue(seeds.length < MIN_SEEDS_WITH_ALL_WORK || work.missing().isEmpty(), "never: " + work.missing());
+        List<String> missing = work.missing(ClientBuilder.hasConsumerProtocol());
+        assertTrue(seeds.length < MIN_SEEDS_WITH_ALL_WORK || missing.isEmpty(), "never: " + missing);
     }
 
     @Test
@@ -92,7 +99,17 @@ class RealClientSeedsTest {
         assertTrue(passes(replay.run()), "the output has the report");
     }
 
-    /** Kafka's library only runs classic members here, and too few seeds have such a pipeline. */
+    private static Plan draw(long seed) {
+        Plan plan = SwarmDraw.draw(seed);
+        return ClientBuilder.hasConsumerProtocol() ? plan : withClassicPipelines(plan);
+    }
+
+    private static boolean hasOneProtocol(Plan plan, boolean isClassic) {
+        return plan.workload().clients().stream().flatMap(client -> RealClients.protocolsOf(client).stream())
+                .allMatch(protocol -> protocol.isClassic() == isClassic);
+    }
+
+    /** An old library only runs classic members, and too few seeds have such a pipeline. */
     private static Plan withClassicPipelines(Plan plan) {
         return plan.withWorkload(plan.workload().withEach(client -> client instanceof TransactionPlan.Pipeline pipeline
                 && !pipeline.settings().group().protocol().isClassic()

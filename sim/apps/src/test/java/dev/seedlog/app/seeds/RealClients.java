@@ -1,7 +1,6 @@
 package dev.seedlog.app.seeds;
 
 import dev.seedlog.client.group.GroupProtocol;
-import dev.seedlog.env.NodeProgram;
 import dev.seedlog.sim.cluster.SeedlogNodes;
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.FaultKind;
@@ -22,7 +21,7 @@ import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.txn.Derivations;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.simworld.SimWorld;
-import java.util.function.Function;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs plans with Kafka's Java clients in place of most of Seedlog's own. */
@@ -61,7 +60,7 @@ final class RealClients implements Substitutes {
      * <ul>
      * <li>the second one of a kind, so that both libraries share groups and transactional ids;
      * <li>one whose topic is deleted and created again, because Kafka's API does not show a record's topic id;
-     * <li>a member that may use the consumer protocol, because the recorder cannot see the joins of a KafkaConsumer;
+     * <li>a member that may use the consumer protocol, if the library is too old for it;
      * <li>one whose clock jumps back, because Kafka's clients measure their timeouts with the wall clock.
      * </ul>
      */
@@ -70,16 +69,18 @@ final class RealClients implements Substitutes {
                 .anyMatch(topic -> topic.churned() && client.topics().contains(topic.name()));
         boolean hasClockSetBack = plan.faults().stream().anyMatch(fault -> fault instanceof Fault.Scheduled jump
                 && jump.kind() == FaultKind.CLOCK_BACK && jump.target().equals(new Target.Client(client.id())));
+        boolean hasProtocols = ClientBuilder.hasConsumerProtocol()
+                || protocolsOf(client).stream().allMatch(GroupProtocol::isClassic);
         return RealClient.KINDS.contains(ClientKind.of(client)) && !client.id().endsWith("-1") && !hasChurnedTopic
-                && !hasClockSetBack && isClassic(client);
+                && !hasClockSetBack && hasProtocols;
     }
 
-    private static boolean isClassic(ClientPlan client) {
-        if (client instanceof MemberPlan member) {
-            return member.protocols().stream().allMatch(GroupProtocol::isClassic);
+    /** The group protocols that a client may use. */
+    static List<GroupProtocol> protocolsOf(ClientPlan client) {
+        if (client instanceof TransactionPlan.Pipeline pipeline) {
+            return List.of(pipeline.settings().group().protocol());
         }
-        return !(client instanceof TransactionPlan.Pipeline pipeline)
-                || pipeline.settings().group().protocol().isClassic();
+        return client instanceof MemberPlan member ? member.protocols() : List.of();
     }
 
     @Override
@@ -87,8 +88,8 @@ final class RealClients implements Substitutes {
         if (!isReal(plan, client)) {
             return null;
         }
-        ClientLog log = new ClientLog(client.id(), world, workload.recorder(), System.out);
-        Function<SimulatedJvm.Main, NodeProgram> launcher = main -> jvm.program(main, log);
+        RealClient.Launcher launcher = (main, member) -> jvm.program(main, new ClientObserver(client.id(), world,
+                workload.recorder(), member == null ? null : new HeartbeatWatch(world, member), System.out));
         return switch (ClientKind.of(client)) {
             case PRODUCER -> new RealProducer(launcher, workload, (ProducerPlan) client);
             case CONSUMER -> new RealConsumer(launcher, workload, (ConsumerPlan) client);

@@ -1,19 +1,16 @@
 package dev.seedlog.app.seeds;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.ReadingProgram;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.PollRecorder;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
-import dev.seedlog.simjvm.SimulatedJvm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +21,7 @@ final class RealConsumer extends RealClient implements ReadingProgram {
     private final PollRecorder polls;
     private @Nullable Poller poller;
 
-    RealConsumer(Function<SimulatedJvm.Main, NodeProgram> launcher, Workload workload, ConsumerPlan plan) {
+    RealConsumer(Launcher launcher, Workload workload, ConsumerPlan plan) {
         super(launcher, workload);
         this.plan = plan;
         this.polls = new PollRecorder(recorder);
@@ -56,7 +53,7 @@ final class RealConsumer extends RealClient implements ReadingProgram {
         // A consumer at the end of the log rarely gets aborted and committed records in one response.
         Interval seeks =
                 new Interval(random, plan.settings().readCommitted() ? Nanos.ofSeconds(5) : plan.meanSeekNanos());
-        while (!poller.hasReadCorruptData()) {
+        while (!poller.isUnusable()) {
             poller.poll();
             if (seeks.hasElapsed() && !workload.ending()) {
                 TopicPartition partition = drawOne(random, partitions);

@@ -2,45 +2,48 @@ package dev.seedlog.app.seeds;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.env.NodeProgram;
+import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.ReadingProgram;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.group.MemberRecorder;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
-import dev.seedlog.simjvm.SimulatedJvm;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A KafkaConsumer that consumes in a group, commits, leaves, and joins again. */
+/** A KafkaConsumer that consumes in a group, commits, leaves, and joins again, perhaps with another protocol. */
 final class RealMember extends RealClient implements ReadingProgram {
 
     private final MemberPlan plan;
     private final MemberRecorder member;
     private @Nullable Subscription subscription;
 
-    RealMember(Function<SimulatedJvm.Main, NodeProgram> launcher, Workload workload, MemberPlan plan) {
+    RealMember(Launcher launcher, Workload workload, MemberPlan plan) {
         super(launcher, workload);
         this.plan = plan;
         this.member = new MemberRecorder(recorder, plan.group().groupId());
     }
 
     @Override
+    MemberRecorder member() {
+        return member;
+    }
+
+    @Override
     void run(RandomSource random) throws InterruptedException {
         Interval commits = new Interval(random, plan.meanCommitNanos() > 0 ? plan.meanCommitNanos()
                 : Nanos.ofMillis(plan.group().autoCommitIntervalMs()));
-        ClientBuilder builder = new ClientBuilder(workload, plan.client()).inGroup(plan.group());
         while (true) {
             Interval life = new Interval(random, plan.meanLifeNanos());
-            try (var consumer = builder.consumer(plan.settings())) {
-                subscription = new Subscription(consumer, recorder, member, plan.group());
+            GroupSettings group = plan.group().with(drawOne(random, plan.protocols()));
+            try (var consumer = new ClientBuilder(workload, plan.client()).inGroup(group).consumer(plan.settings())) {
+                subscription = new Subscription(consumer, recorder, member, group);
                 consumer.subscribe(plan.topics(), subscription);
-                while ((workload.ending() || !life.hasElapsed()) && !subscription.poller().hasReadCorruptData()) {
+                while ((workload.ending() || !life.hasElapsed()) && !subscription.poller().isUnusable()) {
                     subscription.poll();
-                    if (commits.hasElapsed()) {
+                    if (commits.hasElapsed() && !subscription.poller().isUnusable()) {
                         subscription.commit();
                     }
                 }

@@ -3,7 +3,6 @@ package dev.seedlog.app.seeds;
 import dev.seedlog.client.fetch.FetcherSettings;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.produce.ProducerBatch;
-import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.record.Compression;
 import dev.seedlog.sim.workload.client.Workload;
@@ -12,7 +11,6 @@ import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.txn.Derivations;
 import dev.seedlog.sim.workload.txn.TransactionRecorder;
-import dev.seedlog.simjvm.SimulatedJvm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -41,13 +38,18 @@ final class RealPipeline extends RealClient {
     private boolean isInputComplete;
     private boolean isDone;
 
-    RealPipeline(Function<SimulatedJvm.Main, NodeProgram> launcher, Workload workload, TransactionPlan.Pipeline plan,
+    RealPipeline(Launcher launcher, Workload workload, TransactionPlan.Pipeline plan,
             Derivations derivations) {
         super(launcher, workload);
         this.plan = plan;
         this.group = plan.settings().group();
         this.derivations = derivations;
         this.member = new MemberRecorder(recorder, group.groupId());
+    }
+
+    @Override
+    MemberRecorder member() {
+        return member;
     }
 
     @Override
@@ -60,7 +62,7 @@ final class RealPipeline extends RealClient {
                 Subscription subscription = new Subscription(consumer, recorder, member, group);
                 consumer.subscribe(List.of(plan.input()), subscription);
                 Poller poller = subscription.poller();
-                while (!transactions.isStopped() && !poller.hasReadCorruptData()) {
+                while (!transactions.isStopped() && !poller.isUnusable()) {
                     ConsumerRecords<byte[], byte[]> records = poller.poll();
                     isDone &= records.isEmpty() && subscription.hasJoined();
                     if (!records.isEmpty()) {

@@ -2,7 +2,6 @@ package dev.seedlog.app.seeds;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.produce.ProducerBatch;
-import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
@@ -17,11 +16,9 @@ import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.partition.BatchDraw;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
-import dev.seedlog.simjvm.SimulatedJvm;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
@@ -35,7 +32,7 @@ final class RealProducer extends RealClient {
     private final LaneGroup lanes;
     private final Map<Long, Invocation> openByValue = new TreeMap<>();
 
-    RealProducer(Function<SimulatedJvm.Main, NodeProgram> launcher, Workload workload, ProducerPlan plan) {
+    RealProducer(Launcher launcher, Workload workload, ProducerPlan plan) {
         super(launcher, workload);
         this.plan = plan;
         this.lanes = recorder.history().laneGroup();

@@ -16,11 +16,14 @@ final class RealWork {
 
     private static final List<String> EXPECTED = List.of("producer send", "consumer poll", "member poll",
             "member commit", "member fetch-committed", "writer send", "pipeline send");
+    /** Only members of the consumer protocol record their joins. */
+    private static final List<String> JOINS = List.of("member group-join", "pipeline group-join");
 
     private final Map<String, Integer> counts = new LinkedHashMap<>();
 
     RealWork() {
         EXPECTED.forEach(name -> counts.put(name, 0));
+        JOINS.forEach(name -> counts.put(name, 0));
     }
 
     void add(Plan plan, List<Op> history) {
@@ -32,8 +35,9 @@ final class RealWork {
     }
 
     /** The operations that never succeeded. */
-    List<String> missing() {
-        return EXPECTED.stream().filter(name -> counts.get(name) == 0).toList();
+    List<String> missing(boolean expectsJoins) {
+        return counts.keySet().stream().filter(name -> counts.get(name) == 0)
+                .filter(name -> expectsJoins || !JOINS.contains(name)).toList();
     }
 
     @Override

@@ -1,14 +1,11 @@
 package dev.seedlog.app.seeds;
 
-import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.txn.TransactionRecorder;
 import dev.seedlog.sim.workload.txn.WriterDraw;
-import dev.seedlog.simjvm.SimulatedJvm;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A KafkaProducer that writes to several partitions in each transaction. A new one replaces a fenced one. */
@@ -17,7 +14,7 @@ final class RealWriter extends RealClient {
     private final TransactionPlan.Writer plan;
     private @Nullable TransactionRecorder history;
 
-    RealWriter(Function<SimulatedJvm.Main, NodeProgram> launcher, Workload workload, TransactionPlan.Writer plan) {
+    RealWriter(Launcher launcher, Workload workload, TransactionPlan.Writer plan) {
         super(launcher, workload);
         this.plan = plan;
     }

@@ -2,6 +2,7 @@ package dev.seedlog.app.seeds;
 
 import dev.seedlog.client.group.CommitListener;
 import dev.seedlog.client.group.GroupGeneration;
+import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.workload.group.MemberRecorder;
@@ -19,9 +20,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.StaleMemberEpochException;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A KafkaConsumer in a classic group, whose assignments and commits are recorded. */
+/** A KafkaConsumer in a group, whose assignments and commits are recorded. */
 final class Subscription implements ConsumerRebalanceListener {
 
     private final KafkaConsumer<byte[], byte[]> consumer;
@@ -61,7 +63,8 @@ final class Subscription implements ConsumerRebalanceListener {
         }
         Map<TopicPartition, OffsetAndMetadata> offsets = new LinkedHashMap<>(consumed);
         // A cooperative member keeps its partitions, and may be in the next generation before its listener is called.
-        CommitListener result = member.committing(group.protocol().cooperative() ? GroupGeneration.NONE : generation,
+        boolean isGenerationKnown = group.protocol() != GroupProtocol.COOPERATIVE_STICKY;
+        CommitListener result = member.committing(isGenerationKnown ? generation : GroupGeneration.NONE,
                 KafkaTypes.mapOf(offsets.keySet(), each -> offsets.get(each).offset()),
                 KafkaTypes.mapOf(offsets.keySet(), poller::keyOf));
         consumer.commitAsync(offsets, (same, error) -> {
@@ -80,6 +83,7 @@ final class Subscription implements ConsumerRebalanceListener {
     /** The classic consumer has no exception of its own for a group that was deleted or lost. */
     private static boolean isOfEndedGeneration(Exception error) {
         return error instanceof CommitFailedException || error instanceof RebalanceInProgressException
+                || error instanceof StaleMemberEpochException
                 || error.toString().endsWith(Errors.GROUP_ID_NOT_FOUND.message());
     }
 

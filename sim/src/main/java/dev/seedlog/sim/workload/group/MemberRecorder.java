@@ -46,7 +46,8 @@ public final class MemberRecorder {
         polls.lane().invoke(F.GROUP_JOIN, member).ok(member);
     }
 
-    void heartbeatLost(GroupGeneration generation) {
+    /** A heartbeat of the consumer protocol got no response. */
+    public void heartbeatLost(GroupGeneration generation) {
         recorder.admins().invoke(F.GROUP_HEARTBEAT, membership(generation, List.of()), Extras.NONE).info(Extras.NONE);
     }
 

@@ -7,9 +7,14 @@ import dev.seedlog.simjvm.ProcessObserver;
 import dev.seedlog.simworld.SimWorld;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
+import org.jspecify.annotations.Nullable;
 
-/** Records a client's uncaught exception as a violation, and prints its log if {@code -Dseedlog.client} matches. */
-record ClientLog(String client, SimWorld world, Recorder recorder, PrintStream out) implements ProcessObserver {
+/**
+ * Records a client's uncaught exception as a violation, and the heartbeats of a group member. It prints the client's
+ * log if {@code -Dseedlog.client} matches.
+ */
+record ClientObserver(String client, SimWorld world, Recorder recorder, @Nullable HeartbeatWatch heartbeats,
+        PrintStream out) implements ProcessObserver {
 
     private static final String LOGGED_CLIENT = System.getProperty("seedlog.client", "");
 
@@ -27,5 +32,20 @@ record ClientLog(String client, SimWorld world, Recorder recorder, PrintStream o
     public void onUncaught(Throwable thrown) {
         thrown.printStackTrace(out);
         recorder.broken("client-failed", Scope.CLUSTER, client + ": " + thrown);
+    }
+
+    @Override
+    public void onWrite(long connection, byte[] bytes) {
+        if (heartbeats != null) {
+            heartbeats.onBytes(connection, true, bytes);
+        }
+    }
+
+    @Override
+    public boolean onReceive(long connection, byte[] bytes) {
+        if (heartbeats != null) {
+            heartbeats.onBytes(connection, false, bytes);
+        }
+        return true;
     }
 }
