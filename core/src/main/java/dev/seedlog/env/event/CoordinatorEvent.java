@@ -53,7 +53,22 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
      * @param revoking the same for those that it must revoke
      */
     record MemberAssigned(Subject subject, String member, int epoch, String assigned, String revoking)
-            implements CoordinatorEvent {
+            implements CoordinatorEvent, Event.Summarized {
+
+        /** Whether the member is no longer in its group. */
+        public boolean isRemoved() {
+            return epoch == -1;
+        }
+
+        @Override
+        public String summary() {
+            if (isRemoved()) {
+                return member + " is removed";
+            }
+            return member + (epoch < 0 ? " is away" : " has epoch " + epoch) + ", owns [" + assigned + "]"
+                    + (revoking.isEmpty() ? "" : ", must revoke [" + revoking + "]");
+        }
+
         @Override
         public void log(Logger to) {
             to.debug("Group {}: member {} has epoch {}, keeps [{}], revokes [{}]", subject.name(), member, epoch,
@@ -62,7 +77,12 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
     }
 
     /** A group with members has changed its type. */
-    record Converted(Subject subject, String type, int members) implements CoordinatorEvent {
+    record Converted(Subject subject, String type, int members) implements CoordinatorEvent, Event.Summarized {
+        @Override
+        public String summary() {
+            return "converted to the " + type + " protocol";
+        }
+
         @Override
         public void log(Logger to) {
             to.info("Group {}: converted to the {} protocol with {} classic members", subject.name(), type, members);

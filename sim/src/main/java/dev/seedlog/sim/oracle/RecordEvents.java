@@ -25,13 +25,20 @@ import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.ConsumerGroupMemberMetadataKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupMemberMetadataValue;
+import dev.seedlog.wire.coordinator.ConsumerGroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
+import dev.seedlog.wire.coordinator.StreamsGroupCurrentMemberAssignmentKey;
+import dev.seedlog.wire.coordinator.StreamsGroupCurrentMemberAssignmentValue;
+import dev.seedlog.wire.coordinator.StreamsGroupMemberMetadataKey;
+import dev.seedlog.wire.coordinator.StreamsGroupMemberMetadataValue;
+import dev.seedlog.wire.coordinator.StreamsGroupMetadataKey;
 import dev.seedlog.wire.message.ConsumerProtocolAssignment;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,9 +55,11 @@ final class RecordEvents implements ReplicaWatch.Observer {
     private final TransactionRecordCodec transactions = new TransactionRecordCodec();
     /** The transactional ids by producer id. */
     private final Map<Long, String> transactionalIds = new HashMap<>();
-    /** The client ids of the members of consumer groups, by member id. */
+    /** The client ids of the members of consumer and streams groups, by member id. */
     private final Map<String, String> clientIds = new HashMap<>();
     private final Set<Event> memberEpochs = new HashSet<>();
+    /** The groups with a tombstone in the current batch. A later record of the batch may give them another type. */
+    private final Set<Subject> deletedGroups = new LinkedHashSet<>();
     /** The last record with an event, by topic id and partition. */
     private final Map<Map.Entry<Uuid, TopicPartition>, Position> positions = new HashMap<>();
 
@@ -73,6 +82,10 @@ final class RecordEvents implements ReplicaWatch.Observer {
         Event event = record.batch().isControl() ? marker(partition, record) : decode(isOfGroup, record);
         if (event != null) {
             events.onEvent(node, event);
+        }
+        if (isOfGroup && record.offset() == record.batch().lastOffset()) {
+            deletedGroups.forEach(group -> events.onEvent(node, new Note(group, "deleted")));
+            deletedGroups.clear();
         }
     }
 
@@ -123,31 +136,57 @@ final class RecordEvents implements ReplicaWatch.Observer {
     }
 
     private @Nullable Event group(@Nullable GroupRecord record, RecordReader stored) {
-        if (record != null && record.key() instanceof OffsetCommitKey key && !key.topic().isEmpty()) {
+        if (record == null) {
+            return null;
+        }
+        if (record.key() instanceof OffsetCommitKey key && !key.topic().isEmpty()) {
             TopicPartition partition = new TopicPartition(key.topic(), key.partition());
             return record.value() instanceof OffsetCommitValue value
                     ? new RecordEvent.OffsetCommitted(Subject.group(key.group()), partition, value.offset(),
                             stored.batch().isTransactional() ? producer(stored) : null)
                     : new Note(Subject.group(key.group()), "deleted the offset of " + partition);
         }
-        if (record != null && record.key() instanceof GroupMetadataKey key) {
-            return record.value() instanceof GroupMetadataValue value ? assigned(key.group(), value)
-                    : new Note(Subject.group(key.group()), "deleted");
+        if (record.key() instanceof GroupMetadataKey key) {
+            trackDeletion(key.group(), record);
+            return record.value() instanceof GroupMetadataValue value ? assigned(key.group(), value) : null;
         }
-        return record == null ? null : member(record);
+        if (record.key() instanceof ConsumerGroupMetadataKey key) {
+            trackDeletion(key.groupId(), record);
+        } else if (record.key() instanceof StreamsGroupMetadataKey key) {
+            trackDeletion(key.groupId(), record);
+        }
+        return member(record);
+    }
+
+    private void trackDeletion(String groupId, GroupRecord record) {
+        if (record.value() == null) {
+            deletedGroups.add(Subject.group(groupId));
+        } else {
+            deletedGroups.remove(Subject.group(groupId));
+        }
     }
 
     private @Nullable Event member(GroupRecord record) {
         if (record.key() instanceof ConsumerGroupMemberMetadataKey key
                 && record.value() instanceof ConsumerGroupMemberMetadataValue member) {
             clientIds.put(key.memberId(), member.clientId());
+        } else if (record.key() instanceof StreamsGroupMemberMetadataKey key
+                && record.value() instanceof StreamsGroupMemberMetadataValue member) {
+            clientIds.put(key.memberId(), member.clientId());
         } else if (record.key() instanceof ConsumerGroupCurrentMemberAssignmentKey key
                 && record.value() instanceof ConsumerGroupCurrentMemberAssignmentValue current) {
-            Event event = new RecordEvent.MemberEpoch(Subject.group(key.groupId()), key.memberId(),
-                    clientIds.getOrDefault(key.memberId(), ""), current.memberEpoch());
-            return memberEpochs.add(event) ? event : null;
+            return newEpoch(key.groupId(), key.memberId(), current.memberEpoch());
+        } else if (record.key() instanceof StreamsGroupCurrentMemberAssignmentKey key
+                && record.value() instanceof StreamsGroupCurrentMemberAssignmentValue current) {
+            return newEpoch(key.groupId(), key.memberId(), current.memberEpoch());
         }
         return null;
+    }
+
+    private @Nullable Event newEpoch(String groupId, String memberId, int epoch) {
+        Event event = new RecordEvent.MemberEpoch(Subject.group(groupId), memberId,
+                clientIds.getOrDefault(memberId, ""), epoch);
+        return memberEpochs.add(event) ? event : null;
     }
 
     private static Event assigned(String id, GroupMetadataValue group) {

@@ -97,6 +97,10 @@ final class Mark {
         return this;
     }
 
+    String label() {
+        return label;
+    }
+
     Mark label(String text) {
         label = text;
         return this;

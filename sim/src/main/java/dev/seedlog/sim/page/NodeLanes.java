@@ -7,6 +7,7 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.MetadataChange;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.report.Timeline;
@@ -23,6 +24,7 @@ public final class NodeLanes {
     private final Page page;
     private final Map<String, Map<String, Mark>> roles = new HashMap<>();
     private final Map<String, Mark> outages = new HashMap<>();
+    private final GroupOwners owners = new GroupOwners();
 
     /** Creates the lanes of a page. */
     public NodeLanes(Page page) {
@@ -43,9 +45,18 @@ public final class NodeLanes {
         if (timed.event() instanceof MachineEvent event) {
             addOfMachine(timed.nanos(), timed.node(), event, timed.text());
         } else if (page.hasNode(timed.node()) || timed.node().equals(Timeline.METADATA)) {
-            addSubjects(timed.event(), addLine(timed));
+            Mark line = addLine(timed);
+            addSubjects(timed.event(), line);
             changeRole(timed);
+            if (timed.subject().kind() == Subject.Kind.GROUP) {
+                owners.add(timed.event(), line);
+            }
         }
+    }
+
+    /** Completes the events of groups after the run. */
+    void complete(MemberNames names) {
+        owners.complete(names);
     }
 
     Mark addLine(TimedEvent timed) {

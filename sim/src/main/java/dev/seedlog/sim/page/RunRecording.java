@@ -78,6 +78,7 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
     /** Completes the page after the run. */
     public void onEnd() {
         timeline.coordinatorPartitions().forEach(page::addCoordinatorPartition);
+        nodes.complete(timeline.memberNames());
     }
 
     /** Adds an event of a client to its lane. */

@@ -46,11 +46,11 @@ public sealed interface RecordEvent extends Event.Summarized {
         }
     }
 
-    /** A new epoch of a member in a consumer group (KIP-848). The coordinator reports its partitions. */
+    /** A new epoch of a member in a consumer or streams group. The coordinator reports its partitions. */
     record MemberEpoch(Subject subject, String memberId, String clientId, int epoch) implements RecordEvent {
         @Override
         public String summary() {
-            return "stored epoch " + epoch + " of member " + memberId + " (" + clientId + ")";
+            return "stored epoch " + epoch + " of " + memberId;
         }
     }
 

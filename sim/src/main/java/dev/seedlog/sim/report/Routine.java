@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 enum Routine {
     TRANSACTIONS(RecordEvent.OfTransaction.class::isInstance, 6, 8),
     COMMITS(RecordEvent.OffsetCommitted.class::isInstance, 3, 3),
+    MEMBER_EPOCHS(RecordEvent.MemberEpoch.class::isInstance, 0, 0),
     COMPACTIONS(LogEvent.Compacted.class::isInstance, 1, 1),
     DELETIONS(event -> event instanceof LogEvent.Removal && !(event instanceof LogEvent.Compacted), 1, 1),
     SNAPSHOTS(QuorumEvent.BeganSnapshot.class::isInstance, 3, 1),

@@ -33,6 +33,7 @@ public final class Timeline {
     private final Map<Integer, String> servers;
     private final Deque<TimedEvent> events = new ArrayDeque<>();
     private final List<Consumer<TimedEvent>> observers = new ArrayList<>();
+    private final MemberNames memberNames = new MemberNames();
 
     /** An empty timeline. {@code servers} has the names of the nodes by id. */
     public Timeline(Map<Integer, String> servers) {
@@ -50,7 +51,13 @@ public final class Timeline {
             events.removeFirst();
         }
         events.add(event);
+        memberNames.learn(event.event());
         observers.forEach(observer -> observer.accept(event));
+    }
+
+    /** The names of group members. A member's first events come before the record that names its client. */
+    public MemberNames memberNames() {
+        return memberNames;
     }
 
     /** Drops the events so far, because they explain nothing. */
@@ -72,7 +79,7 @@ public final class Timeline {
                 lines.addFirst(new Line(each.nanos(), each.node(), each.textWithSubject(), 1));
             }
         });
-        return List.copyOf(lines);
+        return named(List.copyOf(lines));
     }
 
     /** The partition in which each group and transactional id is stored. Its leader is the coordinator. */
@@ -103,6 +110,11 @@ public final class Timeline {
                                 .excerpt(isFirst ? violation.calls() : List.of()));
             }
         }
-        return List.copyOf(excerpts.values());
+        return excerpts.values().stream()
+                .map(excerpt -> new Excerpt(excerpt.subject(), named(excerpt.events()), excerpt.omitted())).toList();
+    }
+
+    private List<Line> named(List<Line> lines) {
+        return lines.stream().map(memberNames::apply).toList();
     }
 }

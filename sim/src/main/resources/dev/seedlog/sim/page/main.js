@@ -142,6 +142,7 @@ class TimelinePage {
     this.chart.cursor = time;
     this.chart.invalidate();
     showStory(this.chart.view.story, time, mark => this.select(mark));
+    showOwners(this.model, byId('group').value, time);
     showReplicas(this.model, this.chart.view.partitions, time);
   }
 

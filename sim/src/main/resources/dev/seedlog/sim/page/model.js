@@ -24,6 +24,7 @@ function toMark([kind, lane, begin, end, label, status, subjects, detail, data])
   const mark = {kind, lane, begin, end, label, status, subjects, detail, isOpen: end === -1, isEvidence: false};
   if (kind === 'operation') [mark.invocation] = data;
   if (kind === 'message') [mark.to, mark.isRequest, mark.exchange, mark.sizeBytes] = data;
+  if (kind === 'log' && data.length) [mark.isClassic, mark.members] = data;
   if (kind === 'replica' && data.length) {
     const [start, highWatermark, logEnd, epochs, segments, holes] = data;
     mark.log = {start, highWatermark, end: logEnd, epochs, segments, holes};
@@ -65,9 +66,11 @@ class Model {
     this.marks = all.filter(mark => mark.kind !== 'replica');
     this.subjects = new Set();
     this.logs = new Map(); // The samples, by partition and node.
+    this.groups = new Map(); // The events that change the owners of partitions, by group.
     for (const mark of all) {
       if (mark.isOpen) mark.end = mark.kind === 'message' ? mark.begin : this.end;
       if (mark.kind !== 'message') mark.subjects.forEach(subject => this.subjects.add(subject));
+      if (mark.members) entryOf(this.groups, mark.subjects[0], () => []).push(mark);
       if (mark.kind === 'replica') {
         entryOf(entryOf(this.logs, mark.subjects[0], () => new Map()), mark.lane, () => []).push(mark);
       }

@@ -33,6 +33,22 @@ function showStory(story, time, select) {
   list.scrollTop = now.offsetTop - list.clientHeight * 0.75;
 }
 
+/** Shows the members of the chosen group at a time, each with its epoch and its partitions. */
+function showOwners(model, group, time) {
+  const changes = model.groups.get(subjectOf('group', group));
+  byId('owners-panel').hidden = !changes;
+  byId('owners-cursor').textContent = seconds(time, 6);
+  const {isClassic, members = []} = changes?.[firstIndex(changes, mark => mark.begin > time) - 1] ?? {};
+  // A line may break between two partitions, but not at a hyphen.
+  const words = text => text.split(' ').flatMap(word => [element('span', {}, word), ' ']);
+  const row = (tag, ...cells) => element('tr', {}, ...cells.map(cell => element(tag, {}, ...cell)));
+  byId('owners').replaceChildren(!members.length ? facts('The group has no members.') : element('table', {},
+    row('th', ['member'], [isClassic ? 'generation' : 'epoch'], ['owns']),
+    ...members.toSorted((a, b) => byName(a[0], b[0])).map(([name, epoch, owned, revoking]) => row('td',
+      [name], [epoch < 0 ? 'away' : epoch],
+      [...words(owned), revoking && element('div', {className: 'revoking'}, 'must revoke ', ...words(revoking))]))));
+}
+
 /** Shows the replicas of some partitions at a time, or those of the first ones. */
 function showReplicas(model, partitions, time) {
   byId('replicas-panel').hidden = !model.logs.size;

@@ -6,9 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.replay.Run;
+import dev.seedlog.sim.report.MemberNames;
+import dev.seedlog.sim.report.RecordEvent;
+import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.run.SeedRun;
 import java.io.ByteArrayInputStream;
@@ -19,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +86,29 @@ class PageTest {
         assertEquals(List.of("Of 100,000 flush events, the page has the 50,000 from 35000.000s to 84999.000s."),
                 head.list("notes"));
         assertEquals("evidence", marks.get(0).get(4));
+    }
+
+    @Test
+    void ownersFollowTheCommittedDecisionsOfAGroup() throws IOException {
+        Subject group = Subject.group("g");
+        Page page = new Page("", "", "", List.of());
+        page.addNode("node-1", "");
+        NodeLanes lanes = new NodeLanes(page);
+        Stream.of(new RecordEvent.Assigned(group, 1, List.of(new RecordEvent.Assigned.Share("old", "", "[a-0, a-1]"))),
+                new CoordinatorEvent.MemberAssigned(group, "new", 2, "a-0", "a-1"),
+                new CoordinatorEvent.MemberAssigned(group, "truncated", 3, "", ""),
+                new RecordEvent.MemberEpoch(group, "new", "", 2),
+                new CoordinatorEvent.MemberAssigned(group, "new", -1, "", ""))
+                .forEach(event -> lanes.add(new TimedEvent(0, "node-1", event)));
+        MemberNames names = new MemberNames();
+        names.add("new", "reader");
+        lanes.complete(names);
+
+        writeAndRead(page);
+
+        assertEquals("[[true, [[old, 1, a-0 a-1, ]]], [false, [[reader, 2, a-0, a-1]]], [], [], [false, []]]",
+                marks.stream().map(mark -> mark.get(8)).toList().toString());
+        assertEquals("group g: reader is removed", marks.get(4).get(4));
     }
 
     @Test

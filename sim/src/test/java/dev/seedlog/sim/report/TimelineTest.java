@@ -157,6 +157,23 @@ class TimelineTest {
     }
 
     @Test
+    void aConsumerGroupShowsItsOwnersByTheirClients() {
+        String id = "kQ3vX_b1Tm2-0aZr8LwYcg";
+        at(1, "node-1", new CoordinatorEvent.Converted(GROUP, "consumer", 1));
+        at(2, "node-1", new CoordinatorEvent.TargetAssigned(GROUP, 2, 1, "uniform", "member " + id + " joined"));
+        at(3, "node-1", new CoordinatorEvent.MemberAssigned(GROUP, id, 2, "a-0", "a-1"));
+        at(4, "node-1", new RecordEvent.MemberEpoch(GROUP, id, "reader-1", 2));
+        at(5, "node-1", new CoordinatorEvent.MemberAssigned(GROUP, id, -2, "a-0", ""));
+        at(6, "node-1", new CoordinatorEvent.MemberAssigned(GROUP, id, -1, "", ""));
+
+        assertEquals(List.of("converted to the consumer protocol",
+                "target assigned: epoch 2, members 1, assignor uniform (member reader-1-kQ3v joined)",
+                "reader-1-kQ3v has epoch 2, owns [a-0], must revoke [a-1]", "stored epoch 2 of reader-1-kQ3v",
+                "reader-1-kQ3v is away, owns [a-0]", "reader-1-kQ3v is removed"),
+                texts(explain(Scope.of(GROUP), 1, 20)));
+    }
+
+    @Test
     void aWrongMarkerIsShownAtTheTimeOfItsTransaction() {
         Subject writer = Subject.transaction("w");
         for (short epoch = 1; epoch < 100; epoch++) {
