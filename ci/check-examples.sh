@@ -45,7 +45,7 @@ record_hashes() {
     local hashes=$target/hashes-$1
     simulate -Dtest=BillingTest,PayoutsTest,ReceiptListenerTest,ViewCounterTest "-Dseedlog.seed=$1" | tee "$hashes.log"
     sed -n 's/ passed: seeds 20,.* hash / /p' "$hashes.log" | sort >"$hashes.txt"
-    (($(wc -l <"$hashes.txt") == 4)) || fail "$hashes.log does not have four hashes"
+    (($(wc -l <"$hashes.txt") == 5)) || fail "$hashes.log does not have five hashes"
 }
 
 check_hashes() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.seedlog.testkit.SimulatedTest;
 import dev.seedlog.testkit.Simulation;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -17,21 +18,31 @@ import org.junit.jupiter.api.Tag;
 /** With Kafka Streams' default guarantee, a restored count includes records that are then processed again. */
 class ViewCounterTest {
 
+    private static final Map<String, Object> CLASSIC = Map.of("session.timeout.ms", 6_000);
+
     @SimulatedTest(seeds = 10, topics = {"views", "view-counts"})
     void fixed(Simulation sim) {
-        everyViewCountsOnce(sim, StreamsConfig.EXACTLY_ONCE_V2);
+        everyViewCountsOnce(sim, StreamsConfig.EXACTLY_ONCE_V2, CLASSIC);
+    }
+
+    /** With KIP-1071, the brokers assign the tasks and set the session timeout. */
+    @SimulatedTest(seeds = 10, topics = {"views", "view-counts"},
+            config = {"group.streams.session.timeout.ms=6000", "group.streams.heartbeat.interval.ms=1000"})
+    void fixedInAStreamsGroup(Simulation sim) {
+        everyViewCountsOnce(sim, StreamsConfig.EXACTLY_ONCE_V2, Map.of("group.protocol", "streams"));
     }
 
     @Tag("faulty")
     @SimulatedTest(topics = {"views", "view-counts"})
     void faulty(Simulation sim) {
-        everyViewCountsOnce(sim, StreamsConfig.AT_LEAST_ONCE);
+        everyViewCountsOnce(sim, StreamsConfig.AT_LEAST_ONCE, CLASSIC);
     }
 
-    private void everyViewCountsOnce(Simulation sim, String guarantee) {
+    private void everyViewCountsOnce(Simulation sim, String guarantee, Map<String, Object> groupSettings) {
+        var settings = new HashMap<>(groupSettings);
         // The simulation has no files, so stores in memory replace RocksDB.
-        var settings = Map.of("bootstrap.servers", sim.bootstrapServers(), "processing.guarantee", guarantee,
-                "dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class, "session.timeout.ms", 6_000);
+        settings.putAll(Map.of("bootstrap.servers", sim.bootstrapServers(), "processing.guarantee", guarantee,
+                "dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class));
         var first = sim.process("counter-1", () -> ViewCounter.start(settings));
         var second = sim.process("counter-2", () -> ViewCounter.start(settings));
         sim.feed(30, ofSeconds(10), i -> new ProducerRecord<>("views", "page-" + i % 6, "view-" + i));

@@ -22,6 +22,9 @@ final class Forwarder {
     static final String GROUP = "forwarder";
     static final Duration POLL = Duration.ofSeconds(1);
     static final Simulator SIMULATOR = Simulator.named("forwarder").topics("in", "out").seeds(1);
+    /** The settings of a consumer for each group protocol. */
+    static final Map<String, Object> CLASSIC = Map.of("session.timeout.ms", 6_000, "heartbeat.interval.ms", 2_000);
+    static final Map<String, Object> CONSUMER = Map.of("group.protocol", "consumer");
 
     private Forwarder() {
     }
@@ -31,10 +34,14 @@ final class Forwarder {
     }
 
     static KafkaConsumer<String, String> consumer(Simulation sim) {
-        var consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", sim.bootstrapServers(), "group.id", GROUP,
-                "auto.offset.reset", "earliest", "enable.auto.commit", false, "isolation.level", "read_committed",
-                "session.timeout.ms", 6_000, "heartbeat.interval.ms", 2_000),
-                new StringDeserializer(), new StringDeserializer());
+        return consumer(sim, CLASSIC);
+    }
+
+    private static KafkaConsumer<String, String> consumer(Simulation sim, Map<String, Object> protocol) {
+        Map<String, Object> config = new HashMap<>(protocol);
+        config.putAll(Map.of("bootstrap.servers", sim.bootstrapServers(), "group.id", GROUP,
+                "auto.offset.reset", "earliest", "enable.auto.commit", false, "isolation.level", "read_committed"));
+        var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of("in"));
         return consumer;
     }
@@ -51,7 +58,12 @@ final class Forwarder {
 
     /** Commits after the output is acknowledged. */
     static void atLeastOnce(Simulation sim, Map<String, Object> producerSettings) throws Exception {
-        try (var consumer = consumer(sim); var producer = producer(sim, producerSettings)) {
+        atLeastOnce(sim, CLASSIC, producerSettings);
+    }
+
+    static void atLeastOnce(Simulation sim, Map<String, Object> protocol, Map<String, Object> producerSettings)
+            throws Exception {
+        try (var consumer = consumer(sim, protocol); var producer = producer(sim, producerSettings)) {
             while (true) {
                 var records = consumer.poll(POLL);
                 for (var record : records) {
@@ -78,8 +90,9 @@ final class Forwarder {
         }
     }
 
-    static void exactlyOnce(Simulation sim, String transactionalId) {
-        try (var consumer = consumer(sim); var producer = producer(sim, Map.of("transactional.id", transactionalId))) {
+    static void exactlyOnce(Simulation sim, Map<String, Object> protocol, String transactionalId) {
+        try (var consumer = consumer(sim, protocol);
+                var producer = producer(sim, Map.of("transactional.id", transactionalId))) {
             producer.initTransactions();
             while (true) {
                 var records = consumer.poll(POLL);

@@ -2,6 +2,8 @@ package dev.seedlog.app;
 
 import static dev.seedlog.app.FailingRuns.assertFails;
 import static dev.seedlog.app.FailingRuns.withProperty;
+import static dev.seedlog.app.Forwarder.CLASSIC;
+import static dev.seedlog.app.Forwarder.CONSUMER;
 import static dev.seedlog.app.Forwarder.GROUP;
 import static dev.seedlog.app.Forwarder.SIMULATOR;
 import static java.time.Duration.ofSeconds;
@@ -36,7 +38,21 @@ class RandomFaultsTest {
 
     @SimulatedTest(seeds = 1, topics = {"in", "out"})
     void transactionsForwardExactlyOnce(Simulation sim) {
-        forward(sim, name -> () -> Forwarder.exactlyOnce(sim, name)).losesNothing().duplicatesNothing().keepsKeyOrder();
+        forward(sim, name -> () -> Forwarder.exactlyOnce(sim, CLASSIC, name)).losesNothing().duplicatesNothing()
+                .keepsKeyOrder();
+    }
+
+    @SimulatedTest(seeds = 1, topics = {"in", "out"})
+    void aGroupWithBothProtocolsLosesNothing(Simulation sim) {
+        forward(sim, name -> () -> Forwarder.atLeastOnce(sim, name.equals("app-1") ? CLASSIC : CONSUMER, Map.of()))
+                .losesNothing().keepsKeyOrder().commitsAfterOutput(GROUP);
+    }
+
+    @SimulatedTest(seeds = 1, topics = {"in", "out"},
+            config = {"group.consumer.session.timeout.ms=6000", "group.consumer.heartbeat.interval.ms=2000"})
+    void transactionsForwardExactlyOnceWithTheConsumerProtocol(Simulation sim) {
+        forward(sim, name -> () -> Forwarder.exactlyOnce(sim, CONSUMER, name)).losesNothing().duplicatesNothing()
+                .keepsKeyOrder();
     }
 
     @Test

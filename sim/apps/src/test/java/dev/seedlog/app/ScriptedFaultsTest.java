@@ -62,6 +62,24 @@ class ScriptedFaultsTest {
     }
 
     @Test
+    void aReportNamesTheOwnersInAnUpgradedGroup() {
+        Simulator simulator = ONE_BROKER.config(
+                Map.of("group.consumer.session.timeout.ms", "3000", "group.consumer.heartbeat.interval.ms", "500"));
+        assertFails(simulator, sim -> {
+            SimulatedProcess old = atLeastOnce(sim);
+            sim.runFor(ofSeconds(3));
+            sim.process("new", () -> Forwarder.atLeastOnce(sim, Forwarder.CONSUMER, Map.of()))
+                    .pauseAt(Moment.BEFORE_COMMIT, ofSeconds(20));
+            sim.runFor(ofSeconds(3));
+            old.kill();
+            sim.runFor(ofSeconds(8));
+            old.start();
+            forwardOne(sim).duplicatesNothing();
+        }, "has 2 outputs", "converted to the consumer protocol", "app has epoch 1, owns [in-0]", "app is removed",
+                "new is removed", "asks to commit offset 1 of in-0");
+    }
+
+    @Test
     void theClientsRetryLostResponses() {
         ONE_BROKER.run(sim -> {
             atLeastOnce(sim).loseNextSendResponse().loseNextCommitResponse();
@@ -72,7 +90,8 @@ class ScriptedFaultsTest {
     @Test
     void anAbortedTransactionIsNoOutput() {
         ONE_BROKER.run(sim -> {
-            sim.process("app", () -> Forwarder.exactlyOnce(sim, "app")).crashAt(Moment.BEFORE_COMMIT);
+            sim.process("app", () -> Forwarder.exactlyOnce(sim, Forwarder.CLASSIC, "app"))
+                    .crashAt(Moment.BEFORE_COMMIT);
             forwardOne(sim).losesNothing().duplicatesNothing();
             assertEquals(2, sim.records("out").get(0).offset());
         });

@@ -13,12 +13,14 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.JoinGroupRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class ClientWatch implements ProcessObserver {
 
     private static final Level MIN_LEVEL = Boolean.getBoolean("seedlog.debug") ? Level.DEBUG : Level.INFO;
-    private static final Set<Api> APIS = EnumSet.of(Api.PRODUCE, Api.OFFSET_COMMIT, Api.END_TXN, Api.JOIN_GROUP);
+    private static final Set<Api> APIS = EnumSet.of(Api.PRODUCE, Api.OFFSET_COMMIT, Api.END_TXN, Api.JOIN_GROUP,
+            Api.CONSUMER_GROUP_HEARTBEAT, Api.STREAMS_GROUP_HEARTBEAT);
 
     private final SimulatedRun run;
     private final Supervisor process;
@@ -117,6 +120,10 @@ final class ClientWatch implements ProcessObserver {
     private void onRequest(WireMessage request) {
         if (request instanceof JoinGroupRequest join) {
             process.onSessionTimeout(join.sessionTimeoutMs());
+        } else if (request instanceof ConsumerGroupHeartbeatRequest heartbeat) {
+            onHeartbeat("consumer", heartbeat.groupId(), heartbeat.memberId());
+        } else if (request instanceof StreamsGroupHeartbeatRequest heartbeat) {
+            onHeartbeat("streams", heartbeat.groupId(), heartbeat.memberId());
         } else if (request instanceof OffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions().forEach(partition -> onCommit(commit.groupId(),
                     new TopicPartition(topicName(topic.name(), topic.topicId()), partition.partitionIndex()),
@@ -127,6 +134,12 @@ final class ClientWatch implements ProcessObserver {
         if (request instanceof ProduceRequest || isCommit(request)) {
             process.onMoment(isCommit(request) ? Moment.BEFORE_COMMIT : Moment.BEFORE_SEND);
         }
+    }
+
+    /** In these types of groups, the member chooses its id and the coordinator the session timeout. */
+    private void onHeartbeat(String type, String groupId, String memberId) {
+        run.journal().onJoined(memberId, process.name());
+        process.onSessionTimeout(run.sessionTimeoutMs(type, groupId));
     }
 
     private static boolean isCommit(WireMessage request) {

@@ -72,7 +72,12 @@ record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String,
                 .config("transaction.state.log.num.partitions", String.valueOf(brokers))
                 .config("group.initial.rebalance.delay.ms", "0")
                 .config("group.min.session.timeout.ms", "100")
-                .configs(config);
+                .config("group.streams.initial.rebalance.delay.ms", "0");
+        for (String type : List.of("consumer", "streams")) {
+            builder.config("group." + type + ".min.session.timeout.ms", "100")
+                    .config("group." + type + ".min.heartbeat.interval.ms", "10");
+        }
+        builder.configs(config);
         topics.forEach(name -> builder.topic(TopicSpec.named(name).partitions(partitions)));
     }
 

@@ -3,15 +3,13 @@ package dev.seedlog.testkit;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.report.Line;
+import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.Note;
-import dev.seedlog.sim.report.RecordEvent;
 import dev.seedlog.sim.report.TimedEvent;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,13 +44,14 @@ final class Journal {
 
     private final LongSupplier nowNanos;
     private final CommittedRecords records;
+    private final MemberNames memberNames;
     private final @Nullable RunRecording page;
     private final Deque<Entry> entries = new ArrayDeque<>();
-    private final Map<String, String> processByMemberId = new HashMap<>();
 
-    Journal(LongSupplier nowNanos, CommittedRecords records, @Nullable RunRecording page) {
+    Journal(LongSupplier nowNanos, CommittedRecords records, MemberNames memberNames, @Nullable RunRecording page) {
         this.nowNanos = nowNanos;
         this.records = records;
+        this.memberNames = memberNames;
         this.page = page;
     }
 
@@ -72,21 +71,11 @@ final class Journal {
 
     /** Adds an event of a broker or a machine. */
     void add(TimedEvent timed, Kind kind) {
-        TimedEvent shown = timed.event() instanceof RecordEvent.Assigned assigned
-                ? new TimedEvent(timed.nanos(), timed.node(), withProcessNames(assigned)) : timed;
-        add(new Entry(timed.nanos(), timed.node(), kind, shown::textWithSubject, null));
+        add(new Entry(timed.nanos(), timed.node(), kind, () -> memberNames.apply(timed.textWithSubject()), null));
     }
 
     void onJoined(String memberId, String process) {
-        processByMemberId.put(memberId, process);
-    }
-
-    private RecordEvent withProcessNames(RecordEvent.Assigned assigned) {
-        return new RecordEvent.Assigned(assigned.subject(), assigned.generation(), assigned.shares().stream()
-                .map(share -> new RecordEvent.Assigned.Share(
-                        processByMemberId.getOrDefault(share.memberId(), share.memberId()), share.clientId(),
-                        share.partitions()))
-                .toList());
+        memberNames.add(memberId, process);
     }
 
     private void add(Entry entry) {

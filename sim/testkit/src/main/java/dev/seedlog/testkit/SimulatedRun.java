@@ -1,6 +1,10 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.GroupConfigKey;
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.Event;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
@@ -42,6 +46,7 @@ final class SimulatedRun implements DriverAccess {
     /** The machines of the driver and the sources of the timeline. */
     private static final Set<String> RESERVED_NAMES = Set.of("admin", "client", "network", Timeline.METADATA);
 
+    private final ClusterSpec spec;
     private final FaultPlan plan;
     private final @Nullable RunRecording recording;
     private final SimulatedCluster cluster;
@@ -57,6 +62,7 @@ final class SimulatedRun implements DriverAccess {
     private @Nullable Throwable thrown;
 
     SimulatedRun(ClusterSpec spec, FaultPlan plan, @Nullable RunRecording recording) {
+        this.spec = spec;
         this.plan = plan;
         this.recording = recording;
         SimulatedCluster.Builder builder = ClusterDriver.simulated(plan.seed());
@@ -64,7 +70,8 @@ final class SimulatedRun implements DriverAccess {
         builder.config("metadata.max.idle.interval.ms", "0");
         spec.applyTo(builder);
         cluster = builder.build();
-        journal = new Journal(cluster::nowNanos, new CommittedRecords(cluster::metadata), recording);
+        journal = new Journal(cluster::nowNanos, new CommittedRecords(cluster::metadata),
+                cluster.timeline().memberNames(), recording);
         faults = new RandomFaults(this, plan);
         simulation = new Simulation(this, plan.seed());
     }
@@ -104,11 +111,15 @@ final class SimulatedRun implements DriverAccess {
         boolean isOfApplication = process != null && process.role() == Role.APPLICATION;
         boolean isOfMachine = timed.event() instanceof MachineEvent
                 && (isOfApplication || cluster.servers().named(timed.node()).isPresent());
-        journal.add(timed,
-                isOfMachine || timed.event() instanceof RecordEvent.Assigned ? Kind.TURNING_POINT : Kind.DETAIL);
+        journal.add(timed, isOfMachine || isRebalance(timed.event()) ? Kind.TURNING_POINT : Kind.DETAIL);
         if (process != null && isOfApplication && timed.event() instanceof MachineEvent.Exited exited) {
             process.onExited(exited.reason());
         }
+    }
+
+    private static boolean isRebalance(Event event) {
+        return event instanceof RecordEvent.Assigned || event instanceof CoordinatorEvent.MemberAssigned
+                || event instanceof CoordinatorEvent.Converted;
     }
 
     private Outcome.@Nullable Failure drive(Supervisor test) {
@@ -193,6 +204,15 @@ final class SimulatedRun implements DriverAccess {
 
     boolean hasHadFaultSince(long nanos) {
         return faultsEndNanos >= nanos || !cluster.nodes().stream().allMatch(SimulatedNode::isServing);
+    }
+
+    /** The session timeout in a group of the type "consumer" or "streams": its own, or else that of the brokers. */
+    int sessionTimeoutMs(String type, String groupId) {
+        GroupConfigKey key = GroupConfigKey.of(type + ".session.timeout.ms");
+        String own = cluster.metadata().configs().value(new ConfigResource(ConfigResource.GROUP, groupId),
+                key.ofGroup().name());
+        String value = own != null ? own : spec.config().get(key.ofBroker().name());
+        return value == null ? Supervisor.DEFAULT_SESSION_MS : (Integer) key.ofGroup().parse(value);
     }
 
     // ---- for simulated threads ----

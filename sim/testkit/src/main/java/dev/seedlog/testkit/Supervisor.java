@@ -16,11 +16,11 @@ final class Supervisor {
     static final long RESTART_NANOS = Nanos.ofSeconds(1);
     /** The deadline of a scripted fault. */
     static final long NO_DEADLINE = Long.MAX_VALUE;
+    /** Kafka's default session timeout with each group protocol. */
+    static final int DEFAULT_SESSION_MS = 45_000;
 
     /** A process that fails this often without a fault in between has a bug. */
     private static final int MAX_FAILURES = 5;
-    /** Kafka's default of {@code session.timeout.ms}. */
-    private static final int DEFAULT_SESSION_MS = 45_000;
 
     /** The kinds of processes. Only an application's machine gets network faults, and restarts. */
     enum Role {

@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,11 +20,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,22 @@ class SeedlogClusterTest {
             cluster.brokers().forEach(Broker::kill);
             cluster.brokers().forEach(Broker::restart);
             assertEquals(1, produce(cluster.clientConfig()));
+        }
+    }
+
+    @Test
+    void aConsumerGroupMayHaveShortSessions() throws Exception {
+        try (var cluster = withOrders().config("group.consumer.session.timeout.ms", "6000")
+                .config("group.consumer.heartbeat.interval.ms", "100").start()) {
+            produce(cluster.clientConfig());
+            Map<String, Object> config = cluster.clientConfig();
+            config.putAll(
+                    Map.of("group.id", "shipping", "group.protocol", "consumer", "auto.offset.reset", "earliest"));
+            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of("orders"));
+                assertEquals(1, consumer.poll(Duration.ofMinutes(1)).count());
+                consumer.commitSync();
+            }
         }
     }
 
