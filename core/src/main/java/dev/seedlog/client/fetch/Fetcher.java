@@ -284,6 +284,8 @@ public final class Fetcher {
                 long next = decoder.noting(state.epochs()).skipping(new AbortedRecords(data.abortedTransactions()))
                         .decode(partition, asked, data.records());
                 state.advanceTo(next);
+                // Old versions of Fetch are not fenced. A commit must not have an older epoch than its records.
+                cluster.view().updateLeaderEpoch(partition, state.epochs().last());
                 listener.onFetched(partition, channel, asked, next, data.highWatermark());
                 if (decoder.damaged()) {
                     pauseForRetry(state);

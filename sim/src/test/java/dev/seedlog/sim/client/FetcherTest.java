@@ -3,11 +3,13 @@ package dev.seedlog.sim.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.ClusterView;
 import dev.seedlog.client.fetch.FetchListener;
 import dev.seedlog.client.fetch.Fetcher;
 import dev.seedlog.client.fetch.FetcherSettings;
@@ -15,8 +17,10 @@ import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
+import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
+import dev.seedlog.record.Compression;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.admission.ConnectionLimits;
@@ -40,7 +44,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A consumer that a leader sends to a follower. The test controls both. */
+/** A consumer of brokers that the test controls. */
 class FetcherTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -57,6 +61,7 @@ class FetcherTest {
     private int askedOfLeader;
     private long sentToFollowerNanos;
     private Fetcher fetcher;
+    private ClusterView view;
 
     @AfterEach
     void close() {
@@ -68,18 +73,35 @@ class FetcherTest {
     void anOutOfRangeErrorOfAFollowerKeepsThePosition() {
         world.node("broker").start(1, (env, control) -> new FakeBroker(env, this::onLeaderAsked));
         world.node("follower").start(1, (env, control) -> new FakeBroker(env, this::onFollowerAsked));
-        FetcherSettings settings = new FetcherSettings(WAIT_MS, 1, 1 << 20, 1 << 20, false, 50_000_000).in("near");
-        world.node("reader").start(1, TestClients.program("reader", Map.of(), (shard, cluster) -> {
-            cluster.want(List.of(PARTITION.topic()));
-            fetcher = new Fetcher(shard, cluster, settings,
-                    new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), new Heard());
-            fetcher.assignAt(PARTITION, 5);
-        }));
+        startReader(Map.of());
         assertTrue(world.runUntil(() -> heard.contains("lacks it"), 2 * PREFERENCE_NANOS));
         world.runFor(Nanos.ofSeconds(1));
         assertEquals(List.of("lacks it"), heard);
         assertEquals(5, fetcher.position(PARTITION));
         assertTrue(askedOfLeader > 1, "the leader knows what is out of range");
+    }
+
+    /** Seed 69 with real clients: a commit had an older epoch than its records. The next owner saw a truncation. */
+    @Test
+    void aFetchWithoutLeaderEpochsLearnsTheEpochOfItsRecords() {
+        BatchBuilder batch = new BatchBuilder(codecs).begin(5, Compression.NONE).leaderEpoch(7);
+        batch.append(1_000, null, BufferSlice.of(new byte[1]));
+        world.node("broker").start(1,
+                (env, control) -> new FakeBroker(env, () -> empty().records(Payload.of(batch.build())).build()));
+        startReader(Map.of(Api.FETCH, (short) 4));
+        assertTrue(world.runUntil(() -> heard.contains("record"), Nanos.ofSeconds(10)));
+        assertEquals(7, view.leaderEpoch(PARTITION));
+    }
+
+    private void startReader(Map<Api, Short> maxVersions) {
+        FetcherSettings settings = new FetcherSettings(WAIT_MS, 1, 1 << 20, 1 << 20, false, 50_000_000).in("near");
+        world.node("reader").start(1, TestClients.program("reader", maxVersions, (shard, cluster) -> {
+            view = cluster.view();
+            cluster.want(List.of(PARTITION.topic()));
+            fetcher = new Fetcher(shard, cluster, settings,
+                    new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES), new Heard());
+            fetcher.assignAt(PARTITION, 5);
+        }));
     }
 
     private FetchResponse.PartitionData onLeaderAsked() {
