@@ -37,7 +37,7 @@ final class Forwarder {
         return consumer(sim, CLASSIC);
     }
 
-    private static KafkaConsumer<String, String> consumer(Simulation sim, Map<String, Object> protocol) {
+    static KafkaConsumer<String, String> consumer(Simulation sim, Map<String, Object> protocol) {
         Map<String, Object> config = new HashMap<>(protocol);
         config.putAll(Map.of("bootstrap.servers", sim.bootstrapServers(), "group.id", GROUP,
                 "auto.offset.reset", "earliest", "enable.auto.commit", false, "isolation.level", "read_committed"));

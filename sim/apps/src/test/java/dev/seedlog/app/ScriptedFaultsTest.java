@@ -6,6 +6,7 @@ import static dev.seedlog.app.Forwarder.GROUP;
 import static dev.seedlog.app.Forwarder.SIMULATOR;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,10 +17,14 @@ import dev.seedlog.testkit.SimulatedProcess;
 import dev.seedlog.testkit.SimulatedTest;
 import dev.seedlog.testkit.Simulation;
 import dev.seedlog.testkit.Simulator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -62,10 +67,10 @@ class ScriptedFaultsTest {
     }
 
     @Test
-    void aReportNamesTheOwnersInAnUpgradedGroup() {
+    void aReportNamesTheOwnersInAnUpgradedGroup() throws IOException {
         Simulator simulator = ONE_BROKER.config(
                 Map.of("group.consumer.session.timeout.ms", "3000", "group.consumer.heartbeat.interval.ms", "500"));
-        assertFails(simulator, sim -> {
+        String report = assertFails(simulator, sim -> {
             SimulatedProcess old = atLeastOnce(sim);
             sim.runFor(ofSeconds(3));
             sim.process("new", () -> Forwarder.atLeastOnce(sim, Forwarder.CONSUMER, Map.of()))
@@ -77,6 +82,25 @@ class ScriptedFaultsTest {
             forwardOne(sim).duplicatesNothing();
         }, "has 2 outputs", "converted to the consumer protocol", "app has epoch 1, owns [in-0]", "app is removed",
                 "new is removed", "asks to commit offset 1 of in-0");
+        assertFalse(logOf(report).contains("group forwarder: deleted"));
+    }
+
+    @Test
+    void theLogShowsTheDeletionOfAConsumerGroup() throws IOException {
+        String report = assertFails(ONE_BROKER, sim -> {
+            try (var consumer = Forwarder.consumer(sim, Forwarder.CONSUMER)) {
+                consumer.poll(Forwarder.POLL);
+            }
+            try (var admin = Admin.create(Map.of("bootstrap.servers", sim.bootstrapServers()))) {
+                admin.deleteConsumerGroups(List.of(GROUP)).all().get();
+            }
+            throw new AssertionError("a failure writes the log");
+        });
+        assertTrue(logOf(report).contains("group forwarder: deleted"));
+    }
+
+    private static String logOf(String report) throws IOException {
+        return Files.readString(Path.of(report.replaceAll("(?s).*\n  log: +([^\n]+).*", "$1")));
     }
 
     @Test
