@@ -157,7 +157,7 @@ final class RaftEffects {
         } else if (effect instanceof RaftEffect.SendRequest send) {
             peers.send(send);
         } else if (effect instanceof RaftEffect.Reply reply) {
-            requireNonNull(replies.remove(reply.requestId())).reply(reply.response(), Payload.EMPTY);
+            reply(reply);
         } else if (effect instanceof RaftEffect.ReplyWithRecords reply) {
             replyWithRecords(reply);
         } else if (effect instanceof RaftEffect.ReplyWithSnapshot reply) {
@@ -186,6 +186,19 @@ final class RaftEffects {
         } else {
             carryOutOnLog(effect);
         }
+    }
+
+    /** A change of the voters is confirmed like any other change: after its commit is marked and applied. */
+    private void reply(RaftEffect.Reply reply) {
+        if (reply.response() instanceof RaftResponse.VoterChange) {
+            driver.later(() -> send(reply));
+        } else {
+            send(reply);
+        }
+    }
+
+    private void send(RaftEffect.Reply reply) {
+        requireNonNull(replies.remove(reply.requestId())).reply(reply.response(), Payload.EMPTY);
     }
 
     /** A state with a leader only repeats the vote of its epoch. */

@@ -46,6 +46,17 @@ class QuorumStoriesTest {
     }
 
     @Test
+    void aLeaderThatCannotMarkTheCommitOfItsRemovalDoesNotConfirmIt() {
+        try (var t =
+                Scenario.on(simulated(7).brokers(2).dynamicVoters().config("metadata.max.idle.interval.ms", "0"))) {
+            t.voters().add(t.node(2));
+            t.runFor(1_000);
+            t.node(1).allowExit().disk().faults().where(path -> path.endsWith(".seedlog_committed")).failWrites(1_000);
+            t.voters().remove(t.node(1)).expect(t.node(2));
+        }
+    }
+
+    @Test
     void aBrokerRepairsItsCopyAndKeepsItsPartitions() {
         try (var t = withOrders(simulated(3).brokers(3).controllers(1).config(SNAPSHOT_BYTES, "500"))) {
             SimulatedNode leader = t.leaderOf("orders-0");
