@@ -21,19 +21,21 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /**
- * Prints a broker's CPU time for a consumer group of 10,000 members on 10,000 partitions: until it is stable, and for 30 s of
+ * Prints a broker's CPU time for a consumer group of 10,000 members on 4,000 partitions: until it is stable, and for 30 s of
  * heartbeats after that. The members share 20 connections, join within one heartbeat interval, and acknowledge each
  * assignment at once. An earlier group warms the broker up. Arguments: port, process id of the broker.
  */
 public final class LargeGroup {
 
     private static final int MEMBERS = 10_000;
+    /** More would need a higher limit of open files than 20,000. */
+    private static final int PARTITIONS = 4_000;
     private static final int CONNECTIONS = 20;
     private static final int PARTITIONS_OF_TOPIC = 1_000;
     private static final long INTERVAL_NANOS = 5_000_000_000L;
     private static final long STEADY_MS = 30_000;
     private static final List<String> TOPICS =
-            IntStream.range(0, MEMBERS / PARTITIONS_OF_TOPIC).mapToObj(i -> "large-" + i).toList();
+            IntStream.range(0, PARTITIONS / PARTITIONS_OF_TOPIC).mapToObj(i -> "large-" + i).toList();
 
     private final int port;
     private final ProcessHandle broker;
@@ -82,7 +84,7 @@ public final class LargeGroup {
         long startNanos = System.nanoTime();
         long startCpuMs = cpuMs();
         threads.forEach(Thread::start);
-        while (!members.stream().allMatch(member -> member.partitions == 1 && member.epoch == members.get(0).epoch)) {
+        while (!isStable()) {
             Thread.sleep(100);
         }
         long stableCpuMs = cpuMs();
@@ -96,6 +98,12 @@ public final class LargeGroup {
             thread.join();
         }
         return figures;
+    }
+
+    private boolean isStable() {
+        int epoch = members.get(0).epoch;
+        return epoch > 0 && members.stream().allMatch(member -> member.partitions <= 1 && member.epoch == epoch)
+                && members.stream().mapToInt(member -> member.partitions).sum() == PARTITIONS;
     }
 
     private long cpuMs() {
