@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures consumer groups on one node with default settings: the rebalances of 100 of Kafka's consumers, with both
-# protocols, and the broker's CPU time for 10,000 members. Prints one table for both systems, in about 12 minutes.
+# protocols, and the broker's CPU time for 10,000 members. Prints one table for both systems, in about 10 minutes.
 #
 #   ci/bench/groups.sh            Apache Kafka, then Seedlog
 #   ci/bench/groups.sh seedlog    one of them
