@@ -100,6 +100,15 @@ class ConversionTest {
     }
 
     @Test
+    void theRebalanceAfterADowngradeNamesTheMemberThatLeft() {
+        startMixedGroup();
+        modern.leave(-1);
+        story.pass(1);
+        old.participant.hears(old.join());
+        assertEquals("member modern left, downgraded from the consumer protocol", story.rebalanceReason);
+    }
+
+    @Test
     void aClassicProcessWithOtherTopicsReplacesTheLastModernMemberAndCausesARebalance() {
         modern.instance("host").heartbeat();
         old.participant.instance("host");

@@ -7,6 +7,8 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
 import dev.seedlog.env.UnexpectedFailures;
+import dev.seedlog.env.event.CoordinatorEvent;
+import dev.seedlog.env.event.Event;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.consumer.ConsumerGroups;
 import dev.seedlog.group.machine.GroupMachine;
@@ -60,6 +62,21 @@ final class GroupStory {
     private static final long STEP_MS = 50;
     private static final GroupRecordCodec CODEC = new GroupRecordCodec();
 
+    /** The logged reason of the last classic rebalance. */
+    String rebalanceReason = "";
+    private final Probes probes = new Probes() {
+        @Override
+        public void hit(String id) {
+            // Only the simulator counts rare paths.
+        }
+
+        @Override
+        public void happened(Event event) {
+            if (event instanceof CoordinatorEvent.Rebalanced rebalanced) {
+                rebalanceReason = rebalanced.reason();
+            }
+        }
+    };
     final FakeClock clock = new FakeClock();
     final MemoryLog<GroupRecord> log = new MemoryLog<>();
     final TestMetadata metadata = new TestMetadata();
@@ -159,7 +176,7 @@ final class GroupStory {
     }
 
     private void begin(Predicate<GroupRecord> isKept) {
-        machine = new GroupMachine(config, metadata.env(random.fork("epoch " + epoch), Probes.NONE), metrics,
+        machine = new GroupMachine(config, metadata.env(random.fork("epoch " + epoch), probes), metrics,
                 new EntrySizes(budget));
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, clock, timers, Faults.NONE,
                 UnexpectedFailures.forbidden(), 10_000);

@@ -9,6 +9,7 @@ import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
+import dev.seedlog.group.RebalanceReasons;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import java.util.LinkedHashMap;
@@ -67,8 +68,11 @@ public final class ClassicConversion {
     /**
      * Starts a classic group of consumers with a rebalance. Its record names no leader, so the next coordinator repeats
      * a rebalance that a failover interrupts.
+     *
+     * @param reasons the changes of the old group that no rebalance has logged yet
      */
-    public void start(String groupId, Generation generation, DecisionBuilder<GroupRecord> decision) {
+    public void start(String groupId, Generation generation, RebalanceReasons reasons,
+            DecisionBuilder<GroupRecord> decision) {
         ClassicGroup group = new ClassicGroup(groupId, decision.at().epochMillis());
         Map<String, BufferSlice> assignments = new LinkedHashMap<>();
         for (Consumer consumer : generation.members()) {
@@ -78,6 +82,7 @@ public final class ClassicConversion {
             assignments.put(consumer.id(), consumer.assignment());
         }
         group.resumeWithoutLeader(generation.id(), generation.protocol());
+        group.setReasons(reasons);
         GroupRecord record = group.toRecord(assignments, decision.at().epochMillis());
         group.install((GroupMetadataValue) requireNonNull(record.value()));
         decision.append(record);

@@ -204,8 +204,8 @@ final class ClassicGroup implements Group {
         reasons = reasons.and(reason);
     }
 
-    void clearReasons() {
-        reasons = RebalanceReasons.NONE;
+    void setReasons(RebalanceReasons reasons) {
+        this.reasons = reasons;
     }
 
     Collection<Member> members() {

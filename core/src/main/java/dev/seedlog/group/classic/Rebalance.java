@@ -255,7 +255,7 @@ final class Rebalance {
     /** Logs a new generation when the decision is accepted. */
     private void log(ClassicGroup group, DecisionBuilder<GroupRecord> decision) {
         RebalanceReasons reasons = group.reasons();
-        group.clearReasons();
+        group.setReasons(RebalanceReasons.NONE);
         int generation = group.generation();
         int members = group.size();
         String protocol = group.protocol();

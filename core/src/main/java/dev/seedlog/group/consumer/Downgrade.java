@@ -81,8 +81,7 @@ final class Downgrade {
         group.tombstones().forEach(decision::append);
         decision.requireOneBatch();
         new ClassicConversion(context).start(group.id(),
-                new ClassicConversion.Generation(generation, protocol, members),
-                decision);
+                new ClassicConversion.Generation(generation, protocol, members), group.reasons(), decision);
         LoggedEvent event = new CoordinatorEvent.Converted(Subject.group(group.id()), "classic", group.size());
         decision.change(() -> context.env().probes().report(LOG, event));
     }

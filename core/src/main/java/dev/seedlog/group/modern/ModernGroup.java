@@ -111,7 +111,7 @@ public abstract class ModernGroup<K extends Comparable<K>, M extends MemberMetad
     }
 
     /** The changes since the last target, for the log. They are in no record. */
-    RebalanceReasons reasons() {
+    public RebalanceReasons reasons() {
         return reasons;
     }
 

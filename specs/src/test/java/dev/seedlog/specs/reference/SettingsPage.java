@@ -36,7 +36,7 @@ final class SettingsPage {
                 - **listener**: for one broker, with the prefix `listener.name.NAME.` before the key.
                 - **no**: the node must be restarted.
 
-                Contents: [Seedlog's own](#seedlogs-own), [nodes](#nodes), [topics](#topics),
+                Contents: [Seedlog's own](#seedlogs-own), [nodes](#nodes), [topics](#topics), [groups](#groups),
                 [client metrics](#client-metrics), [not implemented](#not-implemented).
 
                 ## Seedlog's own
@@ -49,6 +49,12 @@ final class SettingsPage {
 
                 All of them can change at run time.
                 A topic without its own value has that of the first node setting that is set.
+
+                %s
+                ## Groups
+
+                A consumer or streams group can [override](../guides/groups.md#settings-of-one-group) these settings,
+                within the node's limits, such as `group.consumer.min.session.timeout.ms`.
 
                 %s
                 ## Client metrics
@@ -69,8 +75,7 @@ final class SettingsPage {
                 """.formatted(
                 tableOfNodes(ofNodes.stream().filter(key -> key.name().startsWith(OWN_PREFIX)).toList()),
                 tableOfNodes(ofNodes.stream().filter(key -> !key.name().startsWith(OWN_PREFIX)).toList()),
-                table(implemented(ConfigDefinition.TOPIC), "node settings",
-                        key -> key.synonyms().stream().map(synonym -> code(synonym.name())).collect(joining(", "))),
+                tableOfOverrides(ConfigDefinition.TOPIC), tableOfOverrides(ConfigDefinition.GROUP),
                 table(implemented(ConfigDefinition.CLIENT_METRICS), "at run time", key -> "yes"),
                 notImplemented(ConfigDefinition.BROKER), notImplemented(ConfigDefinition.TOPIC),
                 notImplemented(ConfigDefinition.GROUP));
@@ -87,6 +92,11 @@ final class SettingsPage {
 
     private static String tableOfNodes(List<ConfigKey> keys) {
         return table(keys, "at run time", SettingsPage::atRunTime);
+    }
+
+    private static String tableOfOverrides(ConfigDefinition definition) {
+        return table(implemented(definition), "node settings",
+                key -> key.synonyms().stream().map(synonym -> code(synonym.name())).collect(joining(", ")));
     }
 
     private static String atRunTime(ConfigKey key) {
