@@ -1,6 +1,8 @@
 package dev.seedlog.sim.mutant;
 
+import static net.bytebuddy.matcher.ElementMatchers.isBridge;
 import static net.bytebuddy.matcher.ElementMatchers.named;
+import static net.bytebuddy.matcher.ElementMatchers.not;
 import static net.bytebuddy.matcher.ElementMatchers.takesArguments;
 
 import java.io.IOException;
@@ -89,7 +91,7 @@ final class MutantWorld extends ClassLoader {
         String name = bug.className();
         var type = TypePool.Default.of(classFiles).describe(name).resolve();
         String[] method = bug.method().split("/");
-        var methods = named(method[0]).and(takesArguments(Integer.parseInt(method[1])));
+        var methods = named(method[0]).and(takesArguments(Integer.parseInt(method[1]))).and(not(isBridge()));
         if (type.getDeclaredMethods().filter(methods).size() != 1) {
             throw new IllegalStateException(bug + ": " + name + " has no method " + bug.method() + " any more");
         }
