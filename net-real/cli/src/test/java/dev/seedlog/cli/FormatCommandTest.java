@@ -65,11 +65,11 @@ class FormatCommandTest {
     @Test
     void theFeaturesAreThoseOfTheReleaseUnlessTheyAreSet() throws IOException {
         long asNew = formattedSize("a");
-        long withoutEligible = formattedSize("b", "--feature", "eligible.leader.replicas.version=0");
+        long withoutStreams = formattedSize("b", "--feature", "streams.version=0");
 
-        assertTrue(withoutEligible < asNew, withoutEligible + " and " + asNew);
-        assertEquals(withoutEligible, formattedSize("c", "--release-version", "4.0"));
-        assertEquals(asNew, formattedSize("d", "--release-version", "4.1"));
+        assertTrue(withoutStreams < asNew, withoutStreams + " and " + asNew);
+        assertEquals(withoutStreams, formattedSize("c", "--release-version", "4.1"));
+        assertEquals(asNew, formattedSize("d", "--release-version", "4.2"));
     }
 
     private long formattedSize(String name, String... arguments) throws IOException {
