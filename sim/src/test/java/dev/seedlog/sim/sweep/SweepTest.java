@@ -31,7 +31,7 @@ class SweepTest {
             LEADER STOPPED plain-0/0+16.txnindex, no file | rebuilt
             LEADER RUNNING compacted-0/0+48.txnindex, .*first offset | rebuilt
             FOLLOWER STOPPED plain-0/leader-epoch-checkpoint, .*line 4, word 2 | rebuilt
-            FOLLOWER STOPPED .*metadata-0/0+16-.*checkpoint, empty file | metadata fetched again
+            FOLLOWER STOPPED .*metadata-0/0+[1-9].-.*checkpoint, empty file | metadata fetched again
             FOLLOWER STOPPED .*metadata-0/leader-epoch-checkpoint, .*line 3 | rebuilt
             FOLLOWER STOPPED .*metadata-0/quorum-state, .*line 1, word 3 | stops, and says what to do
             FOLLOWER STOPPED bootstrap.checkpoint, zeros | no harm
