@@ -116,6 +116,16 @@ final class TransactionOwners {
                 transition.invoke(manager, field(state, next).get(null));
             }
             field(type, "transactionStarted").set(manager, true);
+            ignoreFeatures(manager);
+        }
+    }
+
+    /** A producer that learns of KIP-890 before its commit takes a new epoch after it, and so fences the next committer. */
+    private static void ignoreFeatures(Object manager) throws IllegalAccessException {
+        try {
+            field(manager.getClass(), "latestFinalizedFeaturesEpoch").set(manager, Long.MAX_VALUE);
+        } catch (NoSuchFieldException e) {
+            // Clients before 4.0 have only the first protocol.
         }
     }
 
