@@ -2,7 +2,9 @@ package dev.seedlog.env;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.DocumentAddress;
+import dev.seedlog.base.config.ObjectStoreConfig;
 import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -45,6 +47,11 @@ public abstract class ForwardingNetwork implements Network {
     @Override
     public final void findAddresses(String host, Consumer<List<String>> found) {
         network.findAddresses(host, found);
+    }
+
+    @Override
+    public final ObjectStore objectStore(ObjectStoreConfig config) {
+        return network.objectStore(config);
     }
 
     @Override

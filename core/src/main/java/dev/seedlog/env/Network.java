@@ -2,7 +2,9 @@ package dev.seedlog.env;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.DocumentAddress;
+import dev.seedlog.base.config.ObjectStoreConfig;
 import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -46,6 +48,14 @@ public interface Network {
      */
     default void findAddresses(String host, Consumer<List<String>> found) {
         found.accept(List.of(host));
+    }
+
+    /**
+     * The objects at a location. This is cheap and sends nothing: each request reports a store that cannot be used.
+     * Locations that are reached in the same way share their connections.
+     */
+    default ObjectStore objectStore(ObjectStoreConfig config) {
+        throw new UnsupportedOperationException("no object store");
     }
 
     /** Reads a small document on another thread. */

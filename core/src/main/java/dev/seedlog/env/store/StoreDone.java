@@ -1,0 +1,30 @@
+package dev.seedlog.env.store;
+
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives the result of a request to an {@link ObjectStore}. One of the methods is called, once.
+ *
+ * @param <T> the result of a request that succeeds
+ */
+public interface StoreDone<T extends @Nullable Object> {
+    void onSuccess(T result);
+
+    void onFailure(StoreError error);
+
+    /** Passes the result to one of two functions. */
+    static <T extends @Nullable Object> StoreDone<T> of(Consumer<T> onSuccess, Consumer<StoreError> onFailure) {
+        return new StoreDone<>() {
+            @Override
+            public void onSuccess(T result) {
+                onSuccess.accept(result);
+            }
+
+            @Override
+            public void onFailure(StoreError error) {
+                onFailure.accept(error);
+            }
+        };
+    }
+}

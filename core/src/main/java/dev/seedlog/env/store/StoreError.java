@@ -1,0 +1,30 @@
+package dev.seedlog.env.store;
+
+/**
+ * The failure of a request to an {@link ObjectStore}.
+ *
+ * @param url the affected object or prefix
+ * @param reason the cause and, if there is one, the remedy; without secrets
+ */
+public record StoreError(Kind kind, String url, String reason) {
+    /** The kinds of failures. */
+    public enum Kind {
+        /** The bucket exists, but has no such object. */
+        NOT_FOUND,
+        /** The condition of a put does not hold, or another put has raced with it. Nothing was written. */
+        CONDITION_FAILED,
+        /** The store asks for fewer requests. Nothing was written. */
+        THROTTLED,
+        /** The bucket or directory is missing or full, or the credentials are wrong. Nothing was written. */
+        REJECTED,
+        /** No response has arrived, or the store has failed. A write may take effect nevertheless. */
+        UNAVAILABLE,
+        /** The content is not what was written. Only readers that verify it report this, not the store. */
+        DAMAGED
+    }
+
+    @Override
+    public String toString() {
+        return url + ": " + reason;
+    }
+}
