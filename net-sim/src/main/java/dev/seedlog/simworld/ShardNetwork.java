@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.ObjectStoreConfig;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
@@ -8,6 +9,7 @@ import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +91,11 @@ final class ShardNetwork implements Network {
         SimMachine target = isOwn(to.host()) ? here : network.machine(to.host());
         HostPort local = new HostPort(here.host(), network.freePort(here));
         return SimConnection.open(network, io, handler, local, to, target, tls);
+    }
+
+    @Override
+    public ObjectStore objectStore(ObjectStoreConfig config) {
+        return new ShardObjectStore(network.objectStore(), io, config);
     }
 
     private boolean isOwn(String host) {

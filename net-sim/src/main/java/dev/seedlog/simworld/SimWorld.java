@@ -66,6 +66,11 @@ public final class SimWorld {
         return network;
     }
 
+    /** The object store that all machines share. */
+    public SimObjectStore objectStore() {
+        return tcp.objectStore();
+    }
+
     /** The trace of all events so far. */
     public Trace trace() {
         return context.trace();

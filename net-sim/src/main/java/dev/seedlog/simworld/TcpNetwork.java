@@ -8,13 +8,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The machines with their listening ports, the links between them, and the open connections. */
+/** The machines with their listening ports, the links between them, the open connections and the object store. */
 final class TcpNetwork {
 
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final int LAST_PORT = 65_535;
 
     private final SimContext context;
+    private final SimObjectStore objectStore;
     private final Map<String, SimMachine> machines = new TreeMap<>();
     private final Map<Long, Link> links = new LinkedHashMap<>();
     private final Map<Long, SimListener> listeners = new TreeMap<>();
@@ -24,6 +25,11 @@ final class TcpNetwork {
 
     TcpNetwork(SimContext context) {
         this.context = context;
+        this.objectStore = new SimObjectStore(context);
+    }
+
+    SimObjectStore objectStore() {
+        return objectStore;
     }
 
     SimContext context() {

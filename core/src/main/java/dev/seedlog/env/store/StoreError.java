@@ -9,7 +9,7 @@ package dev.seedlog.env.store;
 public record StoreError(Kind kind, String url, String reason) {
     /** The kinds of failures. */
     public enum Kind {
-        /** The bucket exists, but has no such object. */
+        /** The bucket exists, but has no such object, or the upload was aborted. */
         NOT_FOUND,
         /** The condition of a put does not hold, or another put has raced with it. Nothing was written. */
         CONDITION_FAILED,

@@ -1,0 +1,26 @@
+package dev.seedlog.env.store;
+
+import java.util.regex.Pattern;
+
+/** The rule for the keys of an {@link ObjectStore}. A valid key needs no escaping, and cannot leave its location. */
+public final class ObjectKeys {
+    private static final Pattern PART = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]+");
+
+    private ObjectKeys() {
+    }
+
+    /** Whether all parts of a key have only the allowed characters, and none is empty, {@code .} or {@code ..}. */
+    public static boolean isValid(String key) {
+        for (String part : key.split("/", -1)) {
+            if (!PART.matcher(part).matches()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The error of a request whose key is not valid. */
+    public static StoreError invalid(String url) {
+        return new StoreError(StoreError.Kind.REJECTED, url, "this is not a valid key");
+    }
+}

@@ -1,0 +1,210 @@
+package dev.seedlog.simworld;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.env.store.ObjectContent;
+import dev.seedlog.env.store.ObjectKeys;
+import dev.seedlog.env.store.ObjectStore;
+import dev.seedlog.env.store.ObjectUpload;
+import dev.seedlog.env.store.PutCondition;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.simworld.SimObjectStore.RequestKind;
+import dev.seedlog.simworld.SimObjectStore.StoredObject;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A location of the simulated object store for the program of one shard. The bytes of a write are copied only when it
+ * takes effect, so a program that changes them too early writes a damaged object.
+ */
+final class ShardObjectStore implements ObjectStore {
+    private final SimObjectStore store;
+    private final NetworkIo io;
+    private final ObjectStoreConfig config;
+    private final String node;
+
+    ShardObjectStore(SimObjectStore store, NetworkIo io, ObjectStoreConfig config) {
+        this.store = store;
+        this.io = io;
+        this.config = config;
+        this.node = io.process().name();
+    }
+
+    @Override
+    public String url() {
+        return config.url();
+    }
+
+    @Override
+    public int minPartBytes() {
+        return SimObjectStore.MIN_PART_BYTES;
+    }
+
+    @Override
+    public void put(String key, BufferSlice content, PutCondition condition, StoreDone<String> done) {
+        sendForObject(RequestKind.PUT, key, done, exchange -> {
+            if (holds(condition, store.find(exchange.url())) || exchange.isHitBy(StoreFault.IGNORED_CONDITION)) {
+                exchange.succeed(store.writeFor(node, exchange.url(), content.toByteArray()));
+            } else {
+                exchange.fail(StoreError.Kind.CONDITION_FAILED, "the object is not in the expected state");
+            }
+        });
+    }
+
+    private static boolean holds(PutCondition condition, @Nullable StoredObject object) {
+        return switch (condition.kind()) {
+            case NONE -> true;
+            case IF_ABSENT -> object == null;
+            case IF_VERSION -> object != null && object.version().equals(condition.version());
+        };
+    }
+
+    @Override
+    public ObjectUpload upload(String key) {
+        return new Upload(key);
+    }
+
+    @Override
+    public void abortUploads(String prefix, StoreDone<@Nullable Void> done) {
+        this.<@Nullable Void>send(RequestKind.ABORT, prefix, done, exchange -> {
+            store.abortUploads(exchange.url());
+            exchange.succeed(null);
+        });
+    }
+
+    @Override
+    public void get(String key, long position, int maxBytes, StoreDone<ObjectContent> done) {
+        if (position < 0 || maxBytes < 1) {
+            throw new IllegalArgumentException("cannot get " + maxBytes + " bytes at " + position + " of " + key);
+        }
+        sendForObject(RequestKind.GET, key, done, exchange -> {
+            StoredObject object = store.find(exchange.url());
+            if (object == null) {
+                exchange.fail(StoreError.Kind.NOT_FOUND, "there is no such object");
+                return;
+            }
+            int from = (int) Math.min(position, object.content().length);
+            int to = from + Math.min(maxBytes, object.content().length - from);
+            byte[] range = Arrays.copyOfRange(object.content(), from, to);
+            exchange.succeed(new ObjectContent(range.length == 0 ? range : damage(range, exchange), object.version()));
+        });
+    }
+
+    private byte[] damage(byte[] range, StoreExchange<ObjectContent> exchange) {
+        if (exchange.isHitBy(StoreFault.SHORT_READ)) {
+            return Arrays.copyOf(range, store.random().nextInt(range.length));
+        }
+        if (exchange.isHitBy(StoreFault.FLIPPED_BIT)) {
+            range[store.random().nextInt(range.length)] ^= (byte) (1 << store.random().nextInt(Byte.SIZE));
+        }
+        return range;
+    }
+
+    @Override
+    public void list(String prefix, String afterKey, StoreDone<List<ListedObject>> done) {
+        int keyStart = urlOf("").length();
+        send(RequestKind.LIST, prefix, done, exchange -> exchange.succeed(store.below(exchange.url(), urlOf(afterKey))
+                .map(entry -> new ListedObject(entry.getKey().substring(keyStart), entry.getValue().content().length))
+                .filter(object -> ObjectKeys.isValid(object.key())).limit(MAX_PAGE_OBJECTS).toList()));
+    }
+
+    @Override
+    public void delete(String key, StoreDone<@Nullable Void> done) {
+        this.<@Nullable Void>sendForObject(RequestKind.DELETE, key, done, exchange -> {
+            store.deleteFor(node, exchange.url());
+            exchange.succeed(null);
+        });
+    }
+
+    private String urlOf(String key) {
+        return config.url() + "/" + key;
+    }
+
+    private <T extends @Nullable Object> void sendForObject(RequestKind kind, String key, StoreDone<T> done,
+            Consumer<StoreExchange<T>> serve) {
+        if (ObjectKeys.isValid(key)) {
+            send(kind, key, done, serve);
+        } else {
+            io.addOutput(() -> io.addInput(() -> done.onFailure(ObjectKeys.invalid(urlOf(key)))));
+        }
+    }
+
+    private <T extends @Nullable Object> void send(RequestKind kind, String keyOrPrefix, StoreDone<T> done,
+            Consumer<StoreExchange<T>> serve) {
+        new StoreExchange<T>(store, io, kind, urlOf(keyOrPrefix), done).send(config.timeoutMs(), serve);
+    }
+
+    /** An upload that throws if its caller breaks the rules of {@link ObjectUpload}. */
+    private final class Upload implements ObjectUpload {
+        private final String key;
+        private final SimObjectStore.Parts parts;
+        private boolean hasParts;
+        private boolean canSend = true;
+        private boolean isAborted;
+
+        private Upload(String key) {
+            this.key = key;
+            this.parts = new SimObjectStore.Parts(urlOf(key));
+        }
+
+        @Override
+        public void append(BufferSlice part, StoreDone<@Nullable Void> done) {
+            begin(part, minPartBytes());
+            hasParts = true;
+            sendPart(RequestKind.PART, part, StoreDone.<@Nullable Void>of(nothing -> {
+                canSend = !isAborted;
+                done.onSuccess(null);
+            }, done::onFailure));
+        }
+
+        @Override
+        public void complete(BufferSlice lastPart, StoreDone<@Nullable Void> done) {
+            begin(lastPart, 1);
+            if (hasParts) {
+                sendPart(RequestKind.COMPLETE, lastPart, done);
+            } else {
+                put(key, lastPart, PutCondition.NONE, StoreDone.of(version -> done.onSuccess(null), done::onFailure));
+            }
+        }
+
+        private void begin(BufferSlice part, int minBytes) {
+            if (!canSend) {
+                throw new IllegalStateException("the upload of " + key + " has a pending part, or has ended");
+            }
+            if (part.lengthBytes() < minBytes) {
+                throw new IllegalArgumentException("a part of " + key + " has only " + part.lengthBytes() + " bytes");
+            }
+            canSend = false;
+        }
+
+        private void sendPart(RequestKind kind, BufferSlice part, StoreDone<@Nullable Void> done) {
+            ShardObjectStore.this.<@Nullable Void>sendForObject(kind, key, done, exchange -> {
+                if (!store.addPart(parts, part.toByteArray())) {
+                    exchange.fail(StoreError.Kind.NOT_FOUND, "the upload was aborted");
+                    return;
+                }
+                if (kind == RequestKind.COMPLETE) {
+                    store.completeFor(node, parts);
+                }
+                exchange.succeed(null);
+            });
+        }
+
+        @Override
+        public void abort() {
+            canSend = false;
+            isAborted = true;
+            if (hasParts) {
+                ShardObjectStore.this.<@Nullable Void>send(RequestKind.ABORT, key,
+                        StoreDone.<@Nullable Void>of(nothing -> {}, error -> {}), exchange -> {
+                            store.abort(parts);
+                            exchange.succeed(null);
+                        });
+            }
+        }
+    }
+}

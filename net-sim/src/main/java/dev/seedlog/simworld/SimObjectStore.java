@@ -1,0 +1,255 @@
+package dev.seedlog.simworld;
+
+import dev.seedlog.env.RandomSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The object store of a world, which all machines share. It serves any location, and names objects by their full URLs:
+ * the key {@code k} at {@code s3://b/p} is {@code s3://b/p/k}. As in S3, equal content has equal versions.
+ *
+ * <p>The public methods are for tests and oracles. They act at once, without faults, and observers do not see them.
+ * Faults of the {@link SimNetwork} do not affect the store.
+ */
+public final class SimObjectStore {
+    /** The smallest part of an upload. It is small, so that small segments have several parts. */
+    public static final int MIN_PART_BYTES = 512;
+
+    private static final long FNV_PRIME = 0x100000001B3L;
+
+    /** The kinds of requests. An upload of one part is a PUT. */
+    public enum RequestKind {
+        GET, LIST, PUT, PART, COMPLETE, ABORT, DELETE;
+
+        boolean isWrite() {
+            return this != GET && this != LIST;
+        }
+
+        boolean needsSpace() {
+            return this == PUT || this == PART || this == COMPLETE;
+        }
+    }
+
+    /** An object. Its content never changes. */
+    record StoredObject(byte[] content, String version) {
+    }
+
+    /** The parts of an upload that have arrived. */
+    static final class Parts {
+        private final String url;
+        private final List<byte[]> received = new ArrayList<>();
+        private boolean isAborted;
+
+        Parts(String url) {
+            this.url = url;
+        }
+
+        byte[] joined() {
+            byte[] content = new byte[received.stream().mapToInt(part -> part.length).sum()];
+            int at = 0;
+            for (byte[] part : received) {
+                System.arraycopy(part, 0, content, at, part.length);
+                at += part.length;
+            }
+            return content;
+        }
+    }
+
+    private final SimContext context;
+    private final RandomSource random;
+    private final NavigableMap<String, StoredObject> objects = new TreeMap<>();
+    private final List<Parts> uploads = new ArrayList<>();
+    private final List<StoreObserver> observers = new ArrayList<>();
+    private final StoreFaults faultsOfAll = new StoreFaults();
+    private final Map<String, StoreFaults> faultsByHost = new TreeMap<>();
+    private final long[] requests = new long[RequestKind.values().length];
+    private final long[] hits = new long[StoreFault.values().length];
+    private int pendingWrites;
+
+    SimObjectStore(SimContext context) {
+        this.context = context;
+        this.random = context.stream("object-store");
+    }
+
+    /** The faults for the requests of all machines. */
+    public StoreFaults faults() {
+        return faultsOfAll;
+    }
+
+    /** The further faults for the requests of one machine. */
+    public StoreFaults faults(String host) {
+        return faultsByHost.computeIfAbsent(host, unseen -> new StoreFaults());
+    }
+
+    /** Ends the faults of all machines, and those of each single one. */
+    public void clearFaults() {
+        faultsOfAll.clear();
+        faultsByHost.values().forEach(StoreFaults::clear);
+    }
+
+    /** Adds an observer. */
+    public void observe(StoreObserver observer) {
+        observers.add(observer);
+    }
+
+    /** The URLs of the objects that begin with a prefix, in order. */
+    public List<String> urls(String prefix) {
+        return below(prefix, "").map(Map.Entry::getKey).toList();
+    }
+
+    /** A copy of an object's content; null if it does not exist. */
+    public byte @Nullable [] read(String url) {
+        StoredObject object = objects.get(url);
+        return object == null ? null : object.content.clone();
+    }
+
+    /** Creates or replaces an object. */
+    public void write(String url, byte[] content) {
+        change(url, new StoredObject(content.clone(), versionOf(content)));
+    }
+
+    /** Flips the lowest bit of a byte of an existing object. The version stays, as with bit rot. */
+    public void flipBit(String url, int position) {
+        StoredObject object = existing(url);
+        byte[] content = object.content.clone();
+        content[position] ^= 1;
+        change(url, new StoredObject(content, object.version));
+    }
+
+    /** Replaces an existing object with its first bytes. */
+    public void truncate(String url, int sizeBytes) {
+        write(url, Arrays.copyOf(existing(url).content, sizeBytes));
+    }
+
+    /** Deletes an object, if it exists. */
+    public void delete(String url) {
+        context.trace().note(Trace.Kind.STORE_CHANGE, 0, 0, url);
+        objects.remove(url);
+    }
+
+    /** The number of uploads that have parts, and are neither completed nor aborted. */
+    public int unfinishedUploads() {
+        return uploads.size();
+    }
+
+    /** The number of requests that are in flight and can still change the store, including those that timed out. */
+    public int pendingWrites() {
+        return pendingWrites;
+    }
+
+    /** The number of requests of a kind that nodes have sent. */
+    public long requests(RequestKind kind) {
+        return requests[kind.ordinal()];
+    }
+
+    /** The number of requests that a fault has hit. */
+    public long hits(StoreFault fault) {
+        return hits[fault.ordinal()];
+    }
+
+    private StoredObject existing(String url) {
+        StoredObject object = objects.get(url);
+        if (object == null) {
+            throw new IllegalArgumentException("there is no object " + url);
+        }
+        return object;
+    }
+
+    private void change(String url, StoredObject object) {
+        context.trace().note(Trace.Kind.STORE_CHANGE, 0, 0, url + object.version);
+        objects.put(url, object);
+    }
+
+    private static String versionOf(byte[] content) {
+        long hash = content.length;
+        for (byte next : content) {
+            hash = (hash ^ next) * FNV_PRIME;
+        }
+        return Long.toHexString(hash);
+    }
+
+    SimContext context() {
+        return context;
+    }
+
+    RandomSource random() {
+        return random;
+    }
+
+    /** Decides whether a fault hits a request. Returns the faults that have caused the hit, or null. */
+    @Nullable StoreFaults drawFault(StoreFault fault, String host, String url) {
+        for (StoreFaults faults : List.of(faults(host), faultsOfAll)) {
+            if (faults.hits(fault, url, random)) {
+                hits[fault.ordinal()]++;
+                return faults;
+            }
+        }
+        return null;
+    }
+
+    void requestSent(RequestKind kind) {
+        requests[kind.ordinal()]++;
+        pendingWrites += kind.isWrite() ? 1 : 0;
+    }
+
+    void requestArrived(RequestKind kind) {
+        pendingWrites -= kind.isWrite() ? 1 : 0;
+    }
+
+    @Nullable StoredObject find(String url) {
+        return objects.get(url);
+    }
+
+    /** The objects whose URLs begin with a prefix and come after another URL. */
+    Stream<Map.Entry<String, StoredObject>> below(String prefix, String afterUrl) {
+        return (afterUrl.compareTo(prefix) < 0 ? objects.tailMap(prefix, true) : objects.tailMap(afterUrl, false))
+                .entrySet().stream().takeWhile(entry -> entry.getKey().startsWith(prefix));
+    }
+
+    /** Writes an object for a node, and returns its version. */
+    String writeFor(String node, String url, byte[] content) {
+        StoredObject object = new StoredObject(content, versionOf(content));
+        change(url, object);
+        observers.forEach(observer -> observer.onWritten(node, url, content));
+        return object.version;
+    }
+
+    void deleteFor(String node, String url) {
+        if (objects.containsKey(url)) {
+            delete(url);
+            observers.forEach(observer -> observer.onDeleted(node, url));
+        }
+    }
+
+    /** Adds a part to an upload. Returns false if the upload was aborted. */
+    boolean addPart(Parts upload, byte[] part) {
+        if (upload.isAborted) {
+            return false;
+        }
+        if (upload.received.isEmpty()) {
+            uploads.add(upload);
+        }
+        upload.received.add(part);
+        return true;
+    }
+
+    void completeFor(String node, Parts upload) {
+        uploads.remove(upload);
+        writeFor(node, upload.url, upload.joined());
+    }
+
+    void abort(Parts upload) {
+        upload.isAborted = true;
+        uploads.remove(upload);
+    }
+
+    void abortUploads(String prefix) {
+        uploads.stream().filter(upload -> upload.url.startsWith(prefix)).toList().forEach(this::abort);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.seedlog.simworld;
+
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.simworld.SimObjectStore.RequestKind;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to the simulated object store and its response, with the faults that can hit any request. The request
+ * leaves at the end of its turn. From then on, it does not depend on its sender.
+ *
+ * @param <T> the result of the request
+ */
+final class StoreExchange<T extends @Nullable Object> {
+    private static final long MIN_LATENCY_NANOS = 500_000;
+    private static final long MAX_LATENCY_NANOS = 10_000_000;
+
+    private final SimObjectStore store;
+    private final SimContext context;
+    private final RandomSource random;
+    private final NetworkIo io;
+    private final RequestKind kind;
+    private final String url;
+    /** Null after the response or the timeout. */
+    private @Nullable StoreDone<T> done;
+    private long responseDelayNanos;
+
+    StoreExchange(SimObjectStore store, NetworkIo io, RequestKind kind, String url, StoreDone<T> done) {
+        this.store = store;
+        this.context = store.context();
+        this.random = store.random();
+        this.io = io;
+        this.kind = kind;
+        this.url = url;
+        this.done = done;
+    }
+
+    String url() {
+        return url;
+    }
+
+    /** Sends the request. {@code serve} runs at the store unless a fault prevents it, and must respond. */
+    void send(int timeoutMs, Consumer<StoreExchange<T>> serve) {
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        context.in(timeoutNanos, () -> deliverFailure(
+                new StoreError(StoreError.Kind.UNAVAILABLE, url, "no response within " + timeoutMs + " ms")));
+        io.addOutput(() -> {
+            store.requestSent(kind);
+            io.trace().note(Trace.Kind.STORE_REQUEST, kind.ordinal(), url.hashCode(), url);
+            context.in(drawRequestNanos(timeoutNanos), () -> arrive(serve));
+        });
+    }
+
+    private long drawRequestNanos(long timeoutNanos) {
+        StoreFaults late = kind.isWrite() ? draw(StoreFault.LATE_WRITE) : null;
+        if (late != null) {
+            return timeoutNanos + Draws.between(random, 1, late.maxLatenessNanos());
+        }
+        StoreFaults slow = draw(StoreFault.DELAY);
+        long delayNanos = slow == null ? 0 : Draws.between(random, 0, slow.maxDelayNanos());
+        responseDelayNanos = Draws.between(random, 0, delayNanos);
+        return drawLatencyNanos() + delayNanos - responseDelayNanos;
+    }
+
+    private long drawLatencyNanos() {
+        return Draws.between(random, MIN_LATENCY_NANOS, MAX_LATENCY_NANOS);
+    }
+
+    private void arrive(Consumer<StoreExchange<T>> serve) {
+        store.requestArrived(kind);
+        if (isHitBy(StoreFault.OUTAGE)) {
+            if (random.nextInt(2) == 0) {
+                fail(StoreError.Kind.UNAVAILABLE, "the connection was refused");
+            }
+        } else if (isHitBy(StoreFault.REJECTION)) {
+            fail(StoreError.Kind.REJECTED, "the bucket does not exist, or the key is wrong");
+        } else if (isHitBy(StoreFault.THROTTLING)) {
+            fail(StoreError.Kind.THROTTLED, "the store asks for fewer requests");
+        } else if (kind.needsSpace() && isHitBy(StoreFault.FULL)) {
+            fail(StoreError.Kind.REJECTED, "the store is full");
+        } else {
+            serve.accept(this);
+        }
+    }
+
+    /** Decides whether a fault hits this request. */
+    boolean isHitBy(StoreFault fault) {
+        return draw(fault) != null;
+    }
+
+    private @Nullable StoreFaults draw(StoreFault fault) {
+        return store.drawFault(fault, io.process().machine().host(), url);
+    }
+
+    void succeed(T result) {
+        respond(() -> deliver(0, receiver -> receiver.onSuccess(result)));
+    }
+
+    void fail(StoreError.Kind error, String reason) {
+        respond(() -> deliverFailure(new StoreError(error, url, reason)));
+    }
+
+    private void respond(Runnable delivery) {
+        if (done != null && !isHitBy(StoreFault.LOST_RESPONSE)) {
+            context.in(drawLatencyNanos() + responseDelayNanos, delivery);
+        }
+    }
+
+    private void deliverFailure(StoreError error) {
+        deliver(1 + error.kind().ordinal(), receiver -> receiver.onFailure(error));
+    }
+
+    private void deliver(int tracedOutcome, Consumer<StoreDone<T>> result) {
+        StoreDone<T> receiver = done;
+        done = null;
+        if (receiver != null && io.process().alive()) {
+            io.addInput(() -> {
+                io.trace().note(Trace.Kind.STORE_RESPONSE, kind.ordinal(), tracedOutcome, url);
+                result.accept(receiver);
+            });
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package dev.seedlog.simworld;
+
+/** The faults that can hit a request to the {@link SimObjectStore}. */
+public enum StoreFault {
+    /** The request or its response is delayed, possibly beyond the timeout. */
+    DELAY,
+    /** The request fails with THROTTLED. */
+    THROTTLING,
+    /** The request has no effect, and fails with UNAVAILABLE: at once or at its timeout. */
+    OUTAGE,
+    /** The request takes effect, and fails with UNAVAILABLE at its timeout. */
+    LOST_RESPONSE,
+    /** A write takes effect after its timeout. Its condition is evaluated then. */
+    LATE_WRITE,
+    /** The response to a get has a flipped bit. The object stays intact. */
+    FLIPPED_BIT,
+    /** The response to a get lacks its end. The object stays intact. */
+    SHORT_READ,
+    /** A put or a part fails with REJECTED. Reads and deletes work. */
+    FULL,
+    /** The request fails with REJECTED, as for a missing bucket or a wrong key. */
+    REJECTION,
+    /** A put takes effect although its condition does not hold. */
+    IGNORED_CONDITION
+}
