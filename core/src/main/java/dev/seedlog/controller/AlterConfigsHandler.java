@@ -7,6 +7,7 @@ import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
@@ -46,10 +47,13 @@ public final class AlterConfigsHandler {
     private final RecordList records = new RecordList();
     private final Map<ConfigResource, Integer> timesAsked = new TreeMap<>();
     private final Map<ConfigResource, Rejection> results = new TreeMap<>();
+    /** The configurations with the accepted changes of this request, because two resources can exclude each other. */
+    private ConfigsImage validated;
 
     AlterConfigsHandler(MetadataImage image, ConfigSchema schema) {
         this.image = image;
         this.schema = schema;
+        this.validated = image.configs();
     }
 
     Decision<MetadataRecord, IncrementalAlterConfigsResponse> decide(IncrementalAlterConfigsRequest request) {
@@ -124,6 +128,7 @@ public final class AlterConfigsHandler {
                 }
             });
             records.addAll(ofResource);
+            changes.forEach((key, value) -> validated = validated.with(resource, key, value));
             results.put(resource, Rejection.of(ErrorCode.NONE));
         } catch (RejectedException e) {
             if (e.rejection().error() == ErrorCode.POLICY_VIOLATION) {
@@ -248,14 +253,13 @@ public final class AlterConfigsHandler {
     }
 
     private void validate(ConfigResource resource, Map<String, String> changes) {
-        TreePMap<String, String> before = image.configs().of(resource);
-        TreePMap<String, String> after = before;
+        TreePMap<String, String> after = image.configs().of(resource);
         for (Map.Entry<String, String> change : changes.entrySet()) {
             requireCordonSupport(resource, change.getKey());
             after = change.getValue() == null ? after.minus(change.getKey())
                     : after.plus(change.getKey(), change.getValue());
         }
-        schema.validate(resource, after, before);
+        schema.validate(validated, resource, after);
         changes.forEach((key, value) -> requireOneMinIsr(resource, key, value));
     }
 

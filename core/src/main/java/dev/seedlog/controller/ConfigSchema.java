@@ -13,12 +13,12 @@ public interface ConfigSchema {
     /**
      * Validates all configurations of a resource.
      *
+     * @param configs the current values of all resources
      * @param resource a topic, broker, group or client metrics subscription
      * @param after the new values
-     * @param before the current values
      * @throws dev.seedlog.machine.RejectedException if a key or a value is invalid
      */
-    void validate(ConfigResource resource, TreePMap<String, String> after, TreePMap<String, String> before);
+    void validate(ConfigsImage configs, ConfigResource resource, TreePMap<String, String> after);
 
     /** Whether the key has a list, so that values can be appended. */
     boolean isList(byte resourceType, String key);

@@ -129,7 +129,7 @@ public final class CreateTopicsHandler {
             throw new RejectedException(ErrorCode.INVALID_CONFIG,
                     "Topic configs without a value: " + String.join(",", withoutValue));
         }
-        schema.validate(ConfigResource.topic(topic.name()), configs, TreePMap.empty());
+        schema.validate(image.configs(), ConfigResource.topic(topic.name()), configs);
         return configs;
     }
 

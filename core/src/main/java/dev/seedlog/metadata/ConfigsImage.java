@@ -25,7 +25,7 @@ public record ConfigsImage(TreePMap<ConfigResource, TreePMap<String, String>> by
     }
 
     /** These configurations with another value; null deletes it. */
-    ConfigsImage with(ConfigResource resource, String key, @Nullable String value) {
+    public ConfigsImage with(ConfigResource resource, String key, @Nullable String value) {
         TreePMap<String, String> configs = of(resource);
         TreePMap<String, String> changed = value == null ? configs.minus(key) : configs.plus(key, value);
         return new ConfigsImage(changed.isEmpty() ? byResource.minus(resource) : byResource.plus(resource, changed));

@@ -18,8 +18,7 @@ final class TestSchema implements ConfigSchema {
             "retention.ms", "604800000", "min.insync.replicas", "1", "unclean.leader.election.enable", "false"));
 
     @Override
-    public void validate(ConfigResource resource, TreePMap<String, String> after,
-            TreePMap<String, String> before) {
+    public void validate(ConfigsImage configs, ConfigResource resource, TreePMap<String, String> after) {
         for (Map.Entry<String, String> config : after.entrySet()) {
             if (!DEFAULTS.containsKey(config.getKey())) {
                 throw new RejectedException(ErrorCode.INVALID_CONFIG, "Unknown key " + config.getKey());

@@ -52,6 +52,8 @@ public final class BrokerConfigKeys {
     public static final ConfigKey DELETE_TOPIC_ENABLE = key("delete.topic.enable");
     public static final ConfigKey EARLY_START_LISTENERS = key("early.start.listeners");
     public static final ConfigKey FETCH_MAX_BYTES = key("fetch.max.bytes");
+    public static final ConfigKey FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE =
+            key("follower.fetch.last.tiered.offset.enable");
     public static final ConfigKey FOLLOWER_REPLICATION_THROTTLED_RATE = key("follower.replication.throttled.rate");
     public static final ConfigKey GROUP_CONSUMER_ASSIGNORS = key("group.consumer.assignors");
     public static final ConfigKey GROUP_CONSUMER_MAX_SIZE = key("group.consumer.max.size");
@@ -87,6 +89,8 @@ public final class BrokerConfigKeys {
             key("log.flush.start.offset.checkpoint.interval.ms");
     public static final ConfigKey LOG_INDEX_INTERVAL_BYTES = key("log.index.interval.bytes");
     public static final ConfigKey LOG_INDEX_SIZE_MAX_BYTES = key("log.index.size.max.bytes");
+    public static final ConfigKey LOG_LOCAL_RETENTION_BYTES = key("log.local.retention.bytes");
+    public static final ConfigKey LOG_LOCAL_RETENTION_MS = key("log.local.retention.ms");
     public static final ConfigKey LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS = key("log.message.timestamp.after.max.ms");
     public static final ConfigKey LOG_MESSAGE_TIMESTAMP_BEFORE_MAX_MS = key("log.message.timestamp.before.max.ms");
     public static final ConfigKey LOG_MESSAGE_TIMESTAMP_TYPE = key("log.message.timestamp.type");
@@ -135,6 +139,27 @@ public final class BrokerConfigKeys {
     public static final ConfigKey QUEUED_MAX_REQUESTS = key("queued.max.requests");
     public static final ConfigKey QUOTA_WINDOW_NUM = key("quota.window.num");
     public static final ConfigKey QUOTA_WINDOW_SIZE_SECONDS = key("quota.window.size.seconds");
+    public static final ConfigKey REMOTE_FETCH_MAX_WAIT_MS = key("remote.fetch.max.wait.ms");
+    public static final ConfigKey REMOTE_LIST_OFFSETS_REQUEST_TIMEOUT_MS =
+            key("remote.list.offsets.request.timeout.ms");
+    public static final ConfigKey REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND =
+            key("remote.log.manager.copy.max.bytes.per.second");
+    public static final ConfigKey REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_NUM =
+            key("remote.log.manager.copy.quota.window.num");
+    public static final ConfigKey REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_SIZE_SECONDS =
+            key("remote.log.manager.copy.quota.window.size.seconds");
+    public static final ConfigKey REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND =
+            key("remote.log.manager.fetch.max.bytes.per.second");
+    public static final ConfigKey REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM =
+            key("remote.log.manager.fetch.quota.window.num");
+    public static final ConfigKey REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS =
+            key("remote.log.manager.fetch.quota.window.size.seconds");
+    public static final ConfigKey REMOTE_LOG_MANAGER_TASK_INTERVAL_MS = key("remote.log.manager.task.interval.ms");
+    public static final ConfigKey REMOTE_LOG_MANAGER_TASK_RETRY_BACKOFF_MAX_MS =
+            key("remote.log.manager.task.retry.backoff.max.ms");
+    public static final ConfigKey REMOTE_LOG_MANAGER_TASK_RETRY_BACKOFF_MS =
+            key("remote.log.manager.task.retry.backoff.ms");
+    public static final ConfigKey REMOTE_LOG_STORAGE_SYSTEM_ENABLE = key("remote.log.storage.system.enable");
     public static final ConfigKey REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND =
             key("replica.alter.log.dirs.io.max.bytes.per.second");
     public static final ConfigKey REPLICA_FETCH_BACKOFF_MS = key("replica.fetch.backoff.ms");
@@ -193,6 +218,16 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_METRICS_PARTITIONS = key("seedlog.metrics.partitions");
     public static final ConfigKey SEEDLOG_METRICS_PORT = key("seedlog.metrics.port");
     public static final ConfigKey SEEDLOG_PRODUCER_STATE_MAX_BYTES = key("seedlog.producer.state.max.bytes");
+    public static final ConfigKey SEEDLOG_REMOTE_CACHE_BYTES = key("seedlog.remote.cache.bytes");
+    public static final ConfigKey SEEDLOG_REMOTE_CHUNK_BYTES = key("seedlog.remote.chunk.bytes");
+    public static final ConfigKey SEEDLOG_REMOTE_STORAGE_ACCESS_KEY_ID = key("seedlog.remote.storage.access.key.id");
+    public static final ConfigKey SEEDLOG_REMOTE_STORAGE_ENDPOINT = key("seedlog.remote.storage.endpoint");
+    public static final ConfigKey SEEDLOG_REMOTE_STORAGE_REGION = key("seedlog.remote.storage.region");
+    public static final ConfigKey SEEDLOG_REMOTE_STORAGE_SECRET_ACCESS_KEY =
+            key("seedlog.remote.storage.secret.access.key");
+    public static final ConfigKey SEEDLOG_REMOTE_STORAGE_TIMEOUT_MS = key("seedlog.remote.storage.timeout.ms");
+    public static final ConfigKey SEEDLOG_REMOTE_STORAGE_URL = key("seedlog.remote.storage.url");
+    public static final ConfigKey SEEDLOG_REMOTE_SWEEP_INTERVAL_MS = key("seedlog.remote.sweep.interval.ms");
     public static final ConfigKey SEEDLOG_REQUEST_RECEIVE_TIMEOUT_MS = key("seedlog.request.receive.timeout.ms");
     public static final ConfigKey SEEDLOG_RESPONSE_SEND_TIMEOUT_MS = key("seedlog.response.send.timeout.ms");
     public static final ConfigKey SEEDLOG_SCRUB_BYTES_PER_SECOND = key("seedlog.scrub.bytes.per.second");

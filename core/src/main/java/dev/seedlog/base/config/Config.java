@@ -76,7 +76,8 @@ public final class Config {
     public Config with(List<ConfigEntry> others) {
         Map<String, ConfigEntry> changes = new LinkedHashMap<>();
         others.forEach(entry -> changes.put(entry.name(), entry));
-        Config changed = new Config(new LinkedHashMap<>(entries), new LinkedHashMap<>(values), new ArrayList<>());
+        Config changed = new Config(new LinkedHashMap<>(entries), new LinkedHashMap<>(values),
+                new ArrayList<>(unknown));
         List<String> problems = new ArrayList<>();
         for (ConfigEntry entry : changes.values()) {
             Optional<ConfigKey> key = keyOf(entry);
@@ -141,6 +142,11 @@ public final class Config {
     /** All entries of known names. */
     Collection<ConfigEntry> entries() {
         return Collections.unmodifiableCollection(entries.values());
+    }
+
+    /** The last entry of a name that is no key. Its value can be the secret of a plugin. */
+    Optional<ConfigEntry> unknownEntry(String name) {
+        return unknown.stream().filter(entry -> entry.name().equals(name)).reduce((earlier, later) -> later);
     }
 
     /** The entry of a key that is set. */
@@ -218,10 +224,19 @@ public final class Config {
 
     /** An exception for an invalid value, with its source. */
     public ConfigException invalid(ConfigKey key, String why) {
+        return invalid(key, key.sensitive(), why);
+    }
+
+    /** An exception for an invalid value that may contain a secret. It shows the source, but not the value. */
+    ConfigException invalidHidden(ConfigKey key, String why) {
+        return invalid(key, true, why);
+    }
+
+    private ConfigException invalid(ConfigKey key, boolean isHidden, String why) {
         Optional<ConfigEntry> entry = entry(key);
         String source = entry.map(written -> written.source() + ": ").orElse("");
         String value = entry.map(ConfigEntry::value).orElse(String.valueOf(key.defaultText()));
-        return new ConfigException(source + "Invalid value " + (key.sensitive() ? "(hidden)" : "'" + value + "'")
+        return new ConfigException(source + "Invalid value " + (isHidden ? "(hidden)" : "'" + value + "'")
                 + " for configuration " + key.name() + ": " + why);
     }
 }

@@ -65,6 +65,10 @@ public final class ConfigRange {
         if (form == Form.THROTTLED_REPLICAS) {
             return text.matches("[0-9]+:[0-9]+") || text.equals("*") && itemCount == 1;
         }
+        if (form == Form.OFFSETS) {
+            return text.isEmpty() || Arrays.stream(text.split(",", -1))
+                    .allMatch(item -> item.strip().matches("[0-9]{1,18}"));
+        }
         if (form == Form.HOST_LIMITS) {
             return HostLimits.areIn(text);
         }
@@ -96,6 +100,8 @@ public final class ConfigRange {
     private enum Form {
         ANY("", ""),
         THROTTLED_REPLICAS("throttled replicas", "'*' or a list of PARTITION:BROKER"),
+        /** Not of the type list, which would drop an offset that two partitions have. */
+        OFFSETS("offsets", "a list of offsets, one for each partition"),
         HOST_LIMITS("host limits", "a list of HOST:COUNT");
 
         private final String name;

@@ -74,7 +74,7 @@ public record EnvironmentEntries(List<ConfigEntry> entries, List<String> ignored
         String rest = variable.substring(variable.startsWith(LONG_PREFIX) ? LONG_PREFIX.length() : PREFIX.length());
         String name = rest.toLowerCase(Locale.ROOT).replace("___", "-").replace("__", "\u0000").replace('_', '.')
                 .replace('\u0000', '_');
-        if (name.startsWith(OF_PROVIDERS)) {
+        if (name.startsWith(OF_PROVIDERS) || name.startsWith(TieredStoragePlugins.SETTINGS_PREFIX)) {
             return Optional.of(name);
         }
         return ListenerKey.parse(name).map(ofListener -> name)

@@ -67,7 +67,8 @@ public final class NodeConfig {
      *
      * @throws ConfigException with the key, its value and its source
      */
-    public static NodeConfig withoutLogins(Config config) {
+    public static NodeConfig withoutLogins(Config given) {
+        Config config = TieredStorageSettings.withImpliedEnable(given);
         NodeConfig node = new NodeConfig(config, JaasFile.NONE);
         node.checkListeners();
         node.checkQuorum();
@@ -77,6 +78,7 @@ public final class NodeConfig {
         config.entries().forEach(node::requireEffect);
         node.checkTls();
         node.checkSelector();
+        TieredStorageSettings.check(node);
         return node;
     }
 
@@ -104,6 +106,7 @@ public final class NodeConfig {
                     .ifPresent(why -> warnings.add(entry.name() + " (" + entry.source() + ") has no effect: " + why));
         }
         warnings.addAll(ConfigLimits.warnings(config));
+        TieredStorageSettings.warning(config).ifPresent(warnings::add);
         if (config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             for (ConfigKey key : List.of(BrokerConfigKeys.SUPER_USERS,
                     BrokerConfigKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND)) {
@@ -280,6 +283,16 @@ public final class NodeConfig {
     /** The defaults of topic configurations on this node. */
     public TopicConfig topicDefaults() {
         return topicDefaults;
+    }
+
+    /** Whether topics can be tiered: {@code remote.log.storage.system.enable}, or its implied value. */
+    public boolean hasTieredStorage() {
+        return config.getBoolean(BrokerConfigKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE);
+    }
+
+    /** The object store of tiered topics. A broker has one exactly if it {@link #hasTieredStorage}. */
+    public Optional<ObjectStoreConfig> objectStore() {
+        return hasTieredStorage() ? TieredStorageSettings.objectStore(config) : Optional.empty();
     }
 
     private static int readNodeId(Config config) {

@@ -126,6 +126,13 @@ public final class TopicConfig {
         return Collections.unmodifiableList(items);
     }
 
+    /** The offset of a partition in {@code seedlog.remote.restored.offsets}; 0 if it has none there. */
+    public long restoredOffset(int partition) {
+        String text = getString(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS);
+        String[] offsets = text.split(",");
+        return text.isEmpty() || partition >= offsets.length ? 0 : Long.parseLong(offsets[partition].strip());
+    }
+
     /** The broker's value for a topic key: that of the first synonym with a value, else the key's default. */
     private static @Nullable Object inherited(Config broker, ConfigKey key) {
         for (ConfigSynonym synonym : key.synonyms()) {
@@ -150,10 +157,6 @@ public final class TopicConfig {
             throw new ConfigException("Topic configurations contradict each other: "
                     + TopicConfigKeys.MIN_COMPACTION_LAG_MS + "=" + min + " exceeds "
                     + TopicConfigKeys.MAX_COMPACTION_LAG_MS + "=" + max);
-        }
-        if (getBoolean(TopicConfigKeys.REMOTE_STORAGE_ENABLE)) {
-            throw new ConfigException("Invalid value 'true' for configuration "
-                    + TopicConfigKeys.REMOTE_STORAGE_ENABLE + ": tiered storage is not available on this broker");
         }
     }
 

@@ -33,6 +33,7 @@ public final class TopicConfigKeys {
     public static final ConfigKey REMOTE_STORAGE_ENABLE = key("remote.storage.enable");
     public static final ConfigKey RETENTION_BYTES = key("retention.bytes");
     public static final ConfigKey RETENTION_MS = key("retention.ms");
+    public static final ConfigKey SEEDLOG_REMOTE_RESTORED_OFFSETS = key("seedlog.remote.restored.offsets");
     public static final ConfigKey SEGMENT_BYTES = key("segment.bytes");
     public static final ConfigKey SEGMENT_INDEX_BYTES = key("segment.index.bytes");
     public static final ConfigKey SEGMENT_JITTER_MS = key("segment.jitter.ms");

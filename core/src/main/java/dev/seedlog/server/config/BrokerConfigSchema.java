@@ -28,25 +28,29 @@ public final class BrokerConfigSchema implements ConfigSchema {
 
     private final EffectiveTopicConfigs effective;
     private final ConfigDescriber describer;
+    private final TieredTopicValidator tiering;
     private final NodeConfig node;
 
     /** Uses the node's properties as defaults. */
     public BrokerConfigSchema(NodeConfig node) {
         this.effective = new EffectiveTopicConfigs(node);
         this.describer = new ConfigDescriber(node);
+        this.tiering = new TieredTopicValidator(effective, node.hasTieredStorage());
         this.node = node;
     }
 
     @Override
-    public void validate(ConfigResource resource, TreePMap<String, String> after,
-            TreePMap<String, String> before) {
+    public void validate(ConfigsImage configs, ConfigResource resource, TreePMap<String, String> after) {
+        TreePMap<String, String> before = configs.of(resource);
         try {
             if (resource.type() == ConfigResource.TOPIC) {
                 effective.validate(after, before);
+                tiering.validateTopic(configs, resource.name(), after);
             } else if (resource.type() == ConfigResource.BROKER) {
                 DynamicBrokerKeys.validate(after, before, !resource.name().isEmpty());
                 requireSameControllerLogins(after, before);
                 effective.validateDefaults(after, before);
+                tiering.validateDefaults(configs, resource, after);
             } else if (resource.type() == ConfigResource.GROUP) {
                 GroupKeys.validate(after, node.config());
             } else if (resource.type() == ConfigResource.CLIENT_METRICS) {

@@ -48,17 +48,23 @@ public final class EffectiveTopicConfigs {
         return of(configs, configs.of(ConfigResource.topic(topic)), "topic " + topic);
     }
 
-    /** The configuration of a new topic with these values of its own. */
+    /** The configuration of a topic that gets these values of its own. */
     TopicConfig ofNew(ConfigsImage configs, TreePMap<String, String> ofTopic) {
         return of(configs, ofTopic, "a new topic");
     }
 
     private TopicConfig of(ConfigsImage configs, TreePMap<String, String> ofTopic, String name) {
         ConfigResource broker = ConfigResource.broker(node.nodeId());
-        return node.topicDefaults()
-                .withValid(topicDefaults(configs.of(ConfigResource.ALL_BROKERS)), why -> warn("all brokers", why))
-                .withValid(topicDefaults(configs.of(broker)), why -> warn("broker " + broker.name(), why))
-                .withValid(ofTopic, why -> warn(name, why));
+        return defaults(configs, broker, configs.of(broker)).withValid(ofTopic, why -> warn(name, why));
+    }
+
+    /** The topic defaults that result if one broker, or {@link ConfigResource#ALL_BROKERS}, has these values. */
+    TopicConfig defaults(ConfigsImage configs, ConfigResource brokers, TreePMap<String, String> values) {
+        if (brokers.equals(ConfigResource.ALL_BROKERS)) {
+            return node.topicDefaults().withValid(topicDefaults(values), why -> warn("all brokers", why));
+        }
+        return defaults(configs, ConfigResource.ALL_BROKERS, configs.of(ConfigResource.ALL_BROKERS))
+                .withValid(topicDefaults(values), why -> warn("broker " + brokers.name(), why));
     }
 
     private void warn(String owner, String why) {

@@ -13,7 +13,8 @@ final class InternalKeys {
             "internal.segment.bytes", "log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms",
             "remote.log.index.file.cache.ttl.ms", "remote.log.manager.task.retry.backoff.max.ms",
             "remote.log.manager.task.retry.backoff.ms", "remote.log.manager.task.retry.jitter",
-            "server.max.startup.time.ms", "share.coordinator.cold.partition.snapshot.interval.ms",
+            "seedlog.remote.restored.offsets", "server.max.startup.time.ms",
+            "share.coordinator.cold.partition.snapshot.interval.ms",
             "share.coordinator.state.topic.prune.interval.ms", "unclean.leader.election.interval.ms",
             "unstable.api.versions.enable", "unstable.feature.versions.enable");
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +52,9 @@ class TopicConfigTest {
         "cleanup.policy; compact,; without empty items",
         "min.cleanable.dirty.ratio; 2; a number from 0 to 1",
         "leader.replication.throttled.replicas; '1:2,x'; a list of PARTITION:BROKER",
-        "remote.storage.enable; true; tiered storage is not available",
+        "seedlog.remote.restored.offsets; 1,-2; a list of offsets",
+        "seedlog.remote.restored.offsets; 1,; a list of offsets",
+        "seedlog.remote.restored.offsets; 9223372036854775808; a list of offsets",
         "max.compaction.lag.ms; 5; min.compaction.lag.ms=6 exceeds max.compaction.lag.ms=5",
         "retention.hours; 1; Unknown topic configuration: retention.hours",
     })
@@ -59,6 +62,13 @@ class TopicConfigTest {
         ConfigException rejected = assertThrows(ConfigException.class,
                 () -> node().with(Map.of(name, value, "min.compaction.lag.ms", "6")));
         assertTrue(rejected.getMessage().contains(why), rejected.getMessage());
+    }
+
+    @Test
+    void partitionsMayHaveTheSameRestoredOffset() {
+        TopicConfig topic = node().with(Map.of("seedlog.remote.restored.offsets", "7,7, 9"));
+        assertEquals(List.of(7L, 7L, 9L, 0L), Stream.of(0, 1, 2, 3).map(topic::restoredOffset).toList());
+        assertEquals(0, node().restoredOffset(0));
     }
 
     private static long retentionMs(String... lines) {

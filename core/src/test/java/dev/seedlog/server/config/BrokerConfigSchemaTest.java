@@ -12,6 +12,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class BrokerConfigSchemaTest {
     void listenersAreNotChangedWhileABrokerRuns() {
         TreePMap<String, String> changed = NOTHING.plus("listeners", "PLAINTEXT://:9092,MORE://:9094");
         RejectedException rejected = assertThrows(RejectedException.class,
-                () -> schema.validate(ConfigResource.broker(1), changed, NOTHING));
+                () -> validate(ConfigResource.broker(1), changed, NOTHING));
         assertEquals(ErrorCode.INVALID_REQUEST, rejected.rejection().error());
         assertTrue(rejected.getMessage().contains("Cannot update these configs dynamically"), rejected.getMessage());
     }
@@ -42,7 +43,7 @@ class BrokerConfigSchemaTest {
         "listener.name.plaintext.ssl.principal.mapping.rules"})
     void someSettingsOfListenersAreNotChangedWhileABrokerRuns(String name) {
         RejectedException rejected = assertThrows(RejectedException.class,
-                () -> schema.validate(ConfigResource.broker(1), NOTHING.plus(name, "x"), NOTHING));
+                () -> validate(ConfigResource.broker(1), NOTHING.plus(name, "x"), NOTHING));
         assertTrue(rejected.getMessage().contains("restart it: [" + name + "]"), rejected.getMessage());
     }
 
@@ -52,9 +53,9 @@ class BrokerConfigSchemaTest {
         TreePMap<String, String> changed = NOTHING.plus("listener.name.controller.plain.sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required user_node=new;");
         RejectedException rejected = assertThrows(RejectedException.class,
-                () -> schema.validate(ConfigResource.broker(1), changed, NOTHING));
+                () -> validate(ConfigResource.broker(1), changed, NOTHING));
         assertTrue(rejected.getMessage().contains("nodes log in at controllers before"), rejected.getMessage());
-        schema.validate(ConfigResource.broker(1), changed.plus("max.connections", "9"), changed);
+        validate(ConfigResource.broker(1), changed.plus("max.connections", "9"), changed);
     }
 
     @Test
@@ -63,10 +64,10 @@ class BrokerConfigSchemaTest {
             if (key.updateMode() != ConfigUpdateMode.READ_ONLY && key.defaultText() != null
                     && !key.name().startsWith("listener")) {
                 String name = key.name().startsWith("ssl.") ? "listener.name.plaintext." + key : key.name();
-                schema.validate(ConfigResource.broker(1), NOTHING.plus(name, key.defaultText()), NOTHING);
+                validate(ConfigResource.broker(1), NOTHING.plus(name, key.defaultText()), NOTHING);
             }
         }
-        schema.validate(ConfigResource.broker(1), NOTHING.plus("sasl.kerberos.min.time.before.relogin", "58000")
+        validate(ConfigResource.broker(1), NOTHING.plus("sasl.kerberos.min.time.before.relogin", "58000")
                 .plus("sasl.login.refresh.buffer.seconds", "120"), NOTHING);
     }
 
@@ -74,12 +75,12 @@ class BrokerConfigSchemaTest {
     @Test
     void listenersThatAreInTheMetadataStayAccepted() {
         TreePMap<String, String> before = NOTHING.plus("listeners", "PLAINTEXT://:9092,MORE://:9094");
-        schema.validate(ConfigResource.broker(1), before.plus("max.connections", "7"), before);
+        validate(ConfigResource.broker(1), before.plus("max.connections", "7"), before);
     }
 
     @Test
     void brokerSettingsMustGiveValidTopicDefaults() {
-        RejectedException rejected = assertThrows(RejectedException.class, () -> schema.validate(
+        RejectedException rejected = assertThrows(RejectedException.class, () -> validate(
                 ConfigResource.ALL_BROKERS, NOTHING.plus("log.flush.interval.ms", "-1"), NOTHING));
         assertEquals(ErrorCode.INVALID_REQUEST, rejected.rejection().error());
         assertTrue(rejected.getMessage().contains("flush.ms"), rejected.getMessage());
@@ -89,21 +90,21 @@ class BrokerConfigSchemaTest {
     @Test
     void topicDefaultsMayContradictEachOther() {
         TreePMap<String, String> before = NOTHING.plus("log.cleaner.max.compaction.lag.ms", "8");
-        schema.validate(ConfigResource.ALL_BROKERS, before.plus("log.cleaner.min.compaction.lag.ms", "9"), before);
+        validate(ConfigResource.ALL_BROKERS, before.plus("log.cleaner.min.compaction.lag.ms", "9"), before);
     }
 
     /** A retention time of 0 would delete all records. */
     @Test
     void theRetentionTimeIsNotZero() {
         assertThrows(RejectedException.class,
-                () -> schema.validate(ConfigResource.ALL_BROKERS, NOTHING.plus("log.retention.ms", "0"), NOTHING));
-        schema.validate(ConfigResource.ALL_BROKERS, NOTHING.plus("log.retention.ms", "-2"), NOTHING);
+                () -> validate(ConfigResource.ALL_BROKERS, NOTHING.plus("log.retention.ms", "0"), NOTHING));
+        validate(ConfigResource.ALL_BROKERS, NOTHING.plus("log.retention.ms", "-2"), NOTHING);
     }
 
     /** Brokers would ignore them. */
     @Test
     void namesOfListenersMustBeInLowerCase() {
-        RejectedException rejected = assertThrows(RejectedException.class, () -> schema.validate(
+        RejectedException rejected = assertThrows(RejectedException.class, () -> validate(
                 ConfigResource.ALL_BROKERS, NOTHING.plus("listener.name.EXTERNAL.max.connections", "100"), NOTHING));
         assertTrue(rejected.getMessage().contains("must be in lower case"), rejected.getMessage());
     }
@@ -112,19 +113,24 @@ class BrokerConfigSchemaTest {
     @Test
     void invalidSettingsInTheMetadataDoNotPreventOtherChanges() {
         TreePMap<String, String> ofTopic = NOTHING.plus("message.downconversion.enable", "false");
-        schema.validate(ConfigResource.topic("t"), ofTopic.plus("retention.ms", "5"), ofTopic);
+        validate(ConfigResource.topic("t"), ofTopic.plus("retention.ms", "5"), ofTopic);
         TreePMap<String, String> ofBrokers = NOTHING.plus("log.flush.interval.ms", "-1");
-        schema.validate(ConfigResource.ALL_BROKERS, ofBrokers.plus("log.retention.ms", "5"), ofBrokers);
+        validate(ConfigResource.ALL_BROKERS, ofBrokers.plus("log.retention.ms", "5"), ofBrokers);
     }
 
     @Test
     void reportsOnlyExplicitSettingsWithoutEffect() {
-        TreePMap<String, String> before = NOTHING.plus("local.retention.ms", "5");
-        TreePMap<String, String> after = before.plus("preallocate", "true").plus("local.retention.bytes", "-2")
-                .plus("retention.ms", "5");
+        TreePMap<String, String> before = NOTHING.plus("preallocate", "false");
+        TreePMap<String, String> after = before.plus("preallocate", "true").plus("retention.ms", "5");
         assertEquals(List.of("preallocate=true"),
                 BrokerConfigSchema.withoutEffect(ConfigResource.topic("t"), after, before));
         assertEquals(List.of("num.io.threads=16"), BrokerConfigSchema.withoutEffect(ConfigResource.ALL_BROKERS,
-                NOTHING.plus("num.io.threads", "16"), NOTHING));
+                NOTHING.plus("num.io.threads", "16").plus("background.threads", "10")
+                        .plus("num.network.threads", "5"),
+                NOTHING.plus("num.network.threads", "5")));
+    }
+
+    private void validate(ConfigResource resource, TreePMap<String, String> after, TreePMap<String, String> before) {
+        schema.validate(new ConfigsImage(ConfigsImage.EMPTY.byResource().plus(resource, before)), resource, after);
     }
 }
