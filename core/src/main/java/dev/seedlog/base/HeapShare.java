@@ -31,6 +31,7 @@ public enum HeapShare {
     /** The number of parts in a heap. */
     static final int PARTS = 64;
     private static final int MAX_CLIENT_PARTS = 32;
+    private static final int REMOTE_READ_PARTS = 8;
 
     private final int parts;
     private final boolean isLent;
@@ -43,6 +44,11 @@ public enum HeapShare {
     /** This share of a heap, in bytes. */
     public long of(long heapBytes) {
         return heapBytes / PARTS * parts;
+    }
+
+    /** The cache of records from an object store. Its used part counts as stored state, which clients cannot borrow. */
+    public static long remoteReadBytes(long heapBytes) {
+        return heapBytes / PARTS * REMOTE_READ_PARTS;
     }
 
     /** The memory of clients on a node with little stored state: half of the heap. */

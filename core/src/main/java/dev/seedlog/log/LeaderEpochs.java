@@ -24,6 +24,13 @@ public final class LeaderEpochs {
 
     private final List<EpochEntry> entries = new ArrayList<>(2);
 
+    /** Epochs with these entries, which ascend. */
+    public static LeaderEpochs of(List<EpochEntry> ascending) {
+        LeaderEpochs epochs = new LeaderEpochs();
+        epochs.entries.addAll(ascending);
+        return epochs;
+    }
+
     /**
      * Reads the file of a partition's directory.
      *
@@ -230,6 +237,18 @@ public final class LeaderEpochs {
         if (removed != null) {
             entries.add(0, new EpochEntry(removed.epoch(), startOffset));
         }
+    }
+
+    /** The epochs of the records from one offset to before another one. The first of them begins at that offset. */
+    public List<EpochEntry> between(long fromOffset, long toOffset) {
+        LeaderEpochs part = of(entries.subList(Math.max(0, firstAfter(fromOffset) - 1), firstAfter(toOffset - 1)));
+        part.truncateFromStart(fromOffset);
+        return part.entries();
+    }
+
+    /** Adds the epochs of records that follow the known ones. */
+    public void append(List<EpochEntry> ascending) {
+        ascending.forEach(entry -> assign(entry.epoch(), entry.startOffset()));
     }
 
     /** Removes all epochs. */

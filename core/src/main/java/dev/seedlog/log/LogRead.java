@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogRead(boolean outOfRange, boolean cold, @Nullable FileRegion region, boolean mayGrow) {
 
-    static final LogRead OUT_OF_RANGE = new LogRead(true, false, null, false);
-    static final LogRead NOTHING = new LogRead(false, false, null, true);
-    static final LogRead COLD = new LogRead(false, true, null, true);
+    public static final LogRead OUT_OF_RANGE = new LogRead(true, false, null, false);
+    public static final LogRead NOTHING = new LogRead(false, false, null, true);
+    public static final LogRead COLD = new LogRead(false, true, null, true);
 
     /** There is a batch, but it exceeds the size limit. */
-    static final LogRead TOO_LARGE = new LogRead(false, false, null, false);
+    public static final LogRead TOO_LARGE = new LogRead(false, false, null, false);
 
-    static LogRead found(FileRegion region, boolean mayGrow) {
+    public static LogRead found(FileRegion region, boolean mayGrow) {
         return new LogRead(false, false, region, mayGrow);
     }
 

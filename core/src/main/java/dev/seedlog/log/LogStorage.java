@@ -61,8 +61,8 @@ final class LogStorage {
             flushes.manifest().allowGapsBelow(offset, failure -> {
                 if (failure != null) {
                     state.context.health().fail("writing the manifest of " + state.directory, failure);
-                } else if (isAppendable()) {
-                    listener.onAppendable(log);
+                } else {
+                    reportAppendable();
                 }
             });
         } catch (DiskException e) {
@@ -70,9 +70,20 @@ final class LogStorage {
         }
     }
 
+    /** Something that appends have waited for is durable. A pending truncation reports its own end. */
+    void reportAppendable() {
+        if (isAppendable()) {
+            listener.onAppendable(log);
+        }
+    }
+
     /** Bytes that a reader waits for can be read now. */
     void onReadable() {
         listener.onPrefetched(log);
+        RemoteLog remote = log.tiers().remote();
+        if (remote != null) {
+            remote.onLocalReadable();
+        }
     }
 
     private void onTruncated() {
@@ -105,7 +116,10 @@ final class LogStorage {
             throw state.context.health().fail("closing " + state.directory, e);
         }
         flushes.onSealed(state.segments.active());
-        flushes.snapshotAt(state.logEndOffset);
+        // A snapshot would hide that the producers are still to be loaded from the object store.
+        if (!log.tiers().lacksProducers()) {
+            flushes.snapshotAt(state.logEndOffset);
+        }
         flushes.close(() -> {
             close();
             done.run();

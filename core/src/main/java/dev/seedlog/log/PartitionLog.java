@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionLog {
 
     private final Listener listener;
+    private final TieredLog tiers = new TieredLog(this);
     private LogStorage storage;
     /** The state of {@link #storage}. */
     private LogState log;
@@ -348,9 +349,14 @@ public final class PartitionLog {
         return isAppendable() ? log.lastStableOffset() : log.logStartOffset;
     }
 
-    /** The first offset that may be read. */
+    /** The first offset that may be read from the local segments. */
     public long logStartOffset() {
         return log.logStartOffset;
+    }
+
+    /** This log together with its records in an object store. */
+    public TieredLog tiers() {
+        return tiers;
     }
 
     /** The records that the log should have and lacks. */

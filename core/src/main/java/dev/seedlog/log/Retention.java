@@ -108,8 +108,9 @@ final class Retention {
     private int countExpired(long nowMs) {
         LogConfig config = log.config;
         int expired = 0;
-        // Retention applies only if cleanup.policy (log.cleanup.policy) contains "delete".
-        if (!config.deletes()) {
+        // Retention applies only if cleanup.policy (log.cleanup.policy) contains "delete". A tiered log follows the
+        // manifest in its object store instead.
+        if (!config.deletes() || config.tiering().isEnabled()) {
             return countBelow(log.logStartOffset);
         }
         // The log keeps at least retention.bytes (log.retention.bytes).

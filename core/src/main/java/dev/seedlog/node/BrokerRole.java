@@ -120,7 +120,7 @@ final class BrokerRole {
 
     /** Starts to lead and follow partitions. When all shards do, asks the controller to unfence the broker. */
     void follow() {
-        data.start(quorum.image());
+        data.start(quorum.image(), node.directories().requireClusterId());
         reportCordonedDirectories();
         limitConnections(quorum.image());
         following = true;

@@ -30,6 +30,7 @@ import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaMetrics;
 import dev.seedlog.replica.ReplicaRepairs;
+import dev.seedlog.replica.ReplicaTiers;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
 import dev.seedlog.replica.ReplicationThrottles;
@@ -39,6 +40,7 @@ import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.config.ImageTopicConfigs;
 import dev.seedlog.server.service.TransactionVerifier;
+import dev.seedlog.tier.TieredStorage;
 import java.util.List;
 
 /** The partitions of a shard with their log directories, recovery, maintenance and replication. */
@@ -49,6 +51,7 @@ final class DataPlane {
     private final PartitionOwners owners;
     private final ShardControllerRequests controller;
     private final Replicas replicas;
+    private final TieredStorage tiers;
     private final ReplicaMetrics metrics;
     private final LogsRecovery recovery;
     private final LogMaintenance maintenance;
@@ -83,6 +86,7 @@ final class DataPlane {
                 Replication.of(toBrokers, config, metadata, controller, throttles, appender.topicMetrics());
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());
         replicas = new Replicas(config.nodeId(), all, configs, env.clock(), appender, owners, replication, moves);
+        tiers = ReplicaTiers.connect(replicas, env, config, metadata);
         producers.countIn(this::producerStates);
         metrics = new ReplicaMetrics(replicas, config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS),
                 config.config().getInt(BrokerConfigKeys.TRANSACTION_MAX_TIMEOUT_MS));
@@ -117,10 +121,10 @@ final class DataPlane {
         setAside.onRepaired();
     }
 
-    /** An estimate of the heap that the replicas and their producer ids take. */
+    /** An estimate of the heap that the replicas, their producer ids and their remote records take. */
     long stateBytes() {
         List<ProducerStates> ofLogs = producerStates();
-        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs);
+        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs) + tiers.heapBytes();
     }
 
     /** The shard's part of the broker's set-aside bytes. */
@@ -146,8 +150,9 @@ final class DataPlane {
     }
 
     /** Applies the first complete metadata image. */
-    void start(MetadataImage image) {
+    void start(MetadataImage image, String clusterId) {
         configure(image);
+        tiers.start(clusterId);
         throttles.start(image);
         replicas.start(image);
         maintenance.start();
@@ -164,6 +169,7 @@ final class DataPlane {
         }
         throttles.apply(image, delta);
         replicas.apply(image, delta);
+        tiers.onMetadata(delta);
     }
 
     /** Applies dynamic configurations. */
@@ -173,6 +179,7 @@ final class DataPlane {
         logins.configure(config);
         verifier.configure(config);
         throttles.configure(config);
+        tiers.configure(config);
         moves.configure(config, owners.count());
         LogDirectories directories = replicas.directories();
         directories.cordon(CordonedLogDirs.of(config, directories.all().stream().map(LogStore::path).toList()));
@@ -205,6 +212,7 @@ final class DataPlane {
     void report(MetricReport report) {
         metrics.report(report);
         throttles.report(report);
+        tiers.report(report);
         repairs.report(report);
         setAside.report(report);
         verifier.report(report);
@@ -225,6 +233,7 @@ final class DataPlane {
         repairs.stop();
         setAside.stop();
         turns.stop();
+        tiers.stop();
         replicas.stop();
         brokers.close();
     }

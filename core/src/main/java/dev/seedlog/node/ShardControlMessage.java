@@ -49,7 +49,7 @@ sealed interface ShardControlMessage extends ShardMessage {
      * @param listeners the bound addresses by name
      * @param offers the APIs of the node
      */
-    record Follow(MetadataImage image, long offset, int kraftVersion, Map<String, HostPort> listeners,
+    record Follow(String clusterId, MetadataImage image, long offset, int kraftVersion, Map<String, HostPort> listeners,
             List<ApiDefinition<?>> offers) implements ShardControlMessage {
     }
 

@@ -136,7 +136,7 @@ final class WorkerShard implements ShardProgram {
         serving = new ShardServing(env, config, requireData(), () -> image, features, mailbox);
         serving.begin(follow.offers(), admission);
         shareListeners(follow);
-        requireData().start(image);
+        requireData().start(image, follow.clusterId());
         sendToFirstShard(new ShardControlMessage.Following());
     }
 

@@ -81,8 +81,8 @@ final class WorkerShards {
         begin(done);
         following = true;
         mailbox.sendToOthers(
-                new ShardControlMessage.Follow(quorum.image(), quorum.appliedOffset(), quorum.kraftVersion(),
-                        new LinkedHashMap<>(listeners), offers));
+                new ShardControlMessage.Follow(directories.requireClusterId(), quorum.image(), quorum.appliedOffset(),
+                        quorum.kraftVersion(), new LinkedHashMap<>(listeners), offers));
         endIfAllDid();
     }
 

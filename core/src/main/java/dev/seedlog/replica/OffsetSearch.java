@@ -6,8 +6,6 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.log.BatchPosition;
-import dev.seedlog.log.EpochEntry;
-import dev.seedlog.log.LeaderEpochs;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.Codecs;
@@ -29,7 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class OffsetSearch {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetSearch.class);
-    private static final int UNKNOWN_EPOCH = -1;
 
     private final Codecs codecs;
     private final TurnBudget budget;
@@ -59,17 +56,11 @@ public final class OffsetSearch {
         this.maxBatchBytes = maxBatchBytes;
     }
 
-    /** The log start offset. */
-    public OffsetFound atStart(PartitionLeader leader) {
-        long start = leader.log().logStartOffset();
-        return new OffsetFound(start, -1, epochAt(leader.log().leaderEpochs(), start));
-    }
-
     /** Begins to search the first visible record whose timestamp is not smaller. */
     public void beginByTimestamp(PartitionLeader leader, long minTimestampMs, boolean committedOnly) {
         begin(leader, committedOnly, false);
         timestampMs = minTimestampMs;
-        readOrEnd(log.batchByTimestamp(timestampMs, log.logStartOffset()));
+        readOrEnd(log.tiers().batchByTimestamp(timestampMs, 0));
     }
 
     /**
@@ -78,7 +69,7 @@ public final class OffsetSearch {
      */
     public void beginByMaxTimestamp(PartitionLeader leader, boolean committedOnly) {
         begin(leader, committedOnly, true);
-        BatchPosition largest = log.batchOfMaxTimestamp();
+        BatchPosition largest = log.tiers().batchOfMaxTimestamp();
         timestampMs = largest == null ? -1 : largest.maxTimestampMs();
         readOrEnd(largest);
     }
@@ -133,15 +124,15 @@ public final class OffsetSearch {
                 dropBatch();
                 return found.offset() < bound ? found : OffsetFound.NOTHING;
             }
-            readOrEnd(isOfMaxTimestamp ? null : log.batchByTimestamp(timestampMs,
-                    Math.max(log.logStartOffset(), requirePosition().lastOffset() + 1)));
+            readOrEnd(isOfMaxTimestamp ? null
+                    : log.tiers().batchByTimestamp(timestampMs, requirePosition().lastOffset() + 1));
         }
         return position == null ? OffsetFound.NOTHING : null;
     }
 
     /** Returns null if the work has reached the limit before the end of the batch. */
     private @Nullable OffsetFound searchBatch(long untilWork) {
-        long fromOffset = isOfMaxTimestamp ? 0 : log.logStartOffset();
+        long fromOffset = isOfMaxTimestamp ? 0 : log.tiers().startOffset();
         try {
             if (!isBatchBegun) {
                 requireReader().wrap(requireNonNull(batch));
@@ -169,16 +160,6 @@ public final class OffsetSearch {
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[region.sizeBytes()]);
         region.read(0, buffer, 0, region.sizeBytes());
         return new BufferSlice(buffer, 0, region.sizeBytes());
-    }
-
-    private static int epochAt(LeaderEpochs epochs, long offset) {
-        int epoch = UNKNOWN_EPOCH;
-        for (EpochEntry entry : epochs.entries()) {
-            if (entry.startOffset() <= offset) {
-                epoch = entry.epoch();
-            }
-        }
-        return epoch;
     }
 
     /** The position of the batch that is being searched. */

@@ -78,7 +78,7 @@ public final class ReplicaMetrics {
 
     private static void addLog(MetricTable logs, String[] tags, PartitionLog log) {
         long limit = log.config().retentionBytes();
-        logs.add(tags, log.logEndOffset(), log.logStartOffset(), log.segmentCount(),
+        logs.add(tags, log.logEndOffset(), log.tiers().startOffset(), log.segmentCount(),
                 limit <= 0 ? 0 : PERCENT * log.sizeBytes() / limit, log.sizeBytes());
     }
 

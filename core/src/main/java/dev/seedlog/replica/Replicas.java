@@ -61,6 +61,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final ReplicaLogOpener opener;
     private ClusterImage cluster = ClusterImage.EMPTY;
     private DamageListener repairs = DamageListener.NONE;
+    private ReplicaListener tiers = ReplicaListener.NONE;
     private boolean started;
     private boolean stopped;
 
@@ -94,6 +95,10 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     /** Sets the listener for damage. */
     public void repairWith(DamageListener listener) {
         repairs = listener;
+    }
+
+    void tierWith(ReplicaListener listener) {
+        tiers = listener;
     }
 
     /** Passes on the logs found on disk. The metadata assigns or deletes them. */
@@ -293,7 +298,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         replication.following().onFlushed(log);
     }
 
-    /** Retention has deleted the oldest records of a log. */
+    /** Retention has deleted the oldest records of a log, or its remote part has changed. */
     void onStartMoved(PartitionLog log) {
         markChanged(log);
         replication.following().onStartMoved(log);
@@ -378,6 +383,10 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         byLog.put(log, replica);
         directories.added(log);
         configure(replica);
+        long restoredOffset = log.config().tiering().restoredOffset(replica.partition());
+        if (restoredOffset > 0 && log.logEndOffset() == 0) {
+            log.truncateFullyAndStartAt(restoredOffset);
+        }
         if (!log.damage().isEmpty()) {
             repairs.onDamageChanged(replica);
         }
@@ -390,6 +399,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private void configure(Replica replica) {
         if (replica.log() != null) {
             replica.log().updateConfig(configs.log(replica.topic()));
+            tiers.onConfigured(replica);
         }
         if (replica.leader() != null) {
             replica.leader().updateSettings(configs.settings(replica.topic()));
@@ -410,6 +420,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
 
     private void delete(PartitionLog log, Replica replica, boolean withTopic) {
         byLog.remove(log);
+        tiers.onDeleted(log);
         replication.following().unfollow(log);
         directories.removed(log);
         try {

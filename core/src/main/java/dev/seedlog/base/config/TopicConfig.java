@@ -3,6 +3,7 @@ package dev.seedlog.base.config;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -126,11 +127,11 @@ public final class TopicConfig {
         return Collections.unmodifiableList(items);
     }
 
-    /** The offset of a partition in {@code seedlog.remote.restored.offsets}; 0 if it has none there. */
-    public long restoredOffset(int partition) {
+    /** The offsets in {@code seedlog.remote.restored.offsets}, by partition. */
+    public List<Long> restoredOffsets() {
         String text = getString(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS);
-        String[] offsets = text.split(",");
-        return text.isEmpty() || partition >= offsets.length ? 0 : Long.parseLong(offsets[partition].strip());
+        return text.isEmpty() ? List.of()
+                : Arrays.stream(text.split(",")).map(offset -> Long.valueOf(offset.strip())).toList();
     }
 
     /** The broker's value for a topic key: that of the first synonym with a value, else the key's default. */

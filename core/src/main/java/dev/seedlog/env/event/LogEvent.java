@@ -20,6 +20,10 @@ public sealed interface LogEvent extends PartitionEvent {
         DELETE_RECORDS,
         /** The log that this one copies starts later: that of the leader, or that in another log directory. */
         START_OF_SOURCE,
+        /** The manifest in the object store starts later. */
+        START_OF_MANIFEST,
+        /** The records are in the object store, and stay readable. */
+        UPLOADED,
         /** A snapshot has replaced a part of the metadata log. */
         SNAPSHOT
     }

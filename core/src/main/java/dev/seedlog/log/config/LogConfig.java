@@ -26,6 +26,7 @@ public final class LogConfig implements Cloneable {
     private boolean deletes = true;
     private boolean compacts;
     private CompactionConfig compaction = CompactionConfig.DEFAULT;
+    private TieringConfig tiering = TieringConfig.OFF;
     private boolean flushesAcknowledged;
     private long producerIdExpirationMs = DAY_MS;
 
@@ -167,6 +168,16 @@ public final class LogConfig implements Cloneable {
     /** With another {@link #compaction()}. */
     public LogConfig withCompaction(CompactionConfig compactionConfig) {
         return with(copy -> copy.compaction = compactionConfig);
+    }
+
+    /** The settings for tiered storage. */
+    public TieringConfig tiering() {
+        return tiering;
+    }
+
+    /** With another {@link #tiering()}. */
+    public LogConfig withTiering(TieringConfig tieringConfig) {
+        return with(copy -> copy.tiering = tieringConfig);
     }
 
     /**

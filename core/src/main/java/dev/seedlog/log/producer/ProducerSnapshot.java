@@ -44,6 +44,16 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
         return producers.load(decode("producer snapshot at offset " + offset, bytes), offset, compactedBelow);
     }
 
+    /** Whether the bytes are a snapshot. */
+    public boolean isValid() {
+        try {
+            decode("producer snapshot", bytes);
+            return true;
+        } catch (CorruptFileException e) {
+            return false;
+        }
+    }
+
     private static byte[] encode(List<ProducerEntry> entries) {
         byte[] bytes = new byte[HEADER_BYTES + entries.size() * ENTRY_BYTES];
         UnsafeBuffer buffer = new UnsafeBuffer(bytes);

@@ -485,6 +485,11 @@ public final class Segment {
         return maxTimestampMs() >= 0 ? maxTimestampMs() : createdMs;
     }
 
+    /** The time when it was created, or opened by this process. */
+    public long createdMs() {
+        return createdMs;
+    }
+
     /** Whether it has a record. A compaction may leave only the headers of batches, or nothing at all. */
     public boolean hasRecords() {
         if (maxTimestampMs() >= 0) {

@@ -3,6 +3,7 @@ package dev.seedlog.replica.fetch;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.MemoryRegion;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.segment.AbortedTransaction;
@@ -28,6 +29,7 @@ public final class FetchedPartition {
     private int preferredReplica = ReplicaSelector.LEADER;
     private @Nullable EpochEnd diverging;
     private @Nullable LogRead read;
+    private int coldWaitMs = PendingFetch.COLD_WAIT_MS;
     private boolean throttled;
     /** The aborted transactions; null unless the reader uses read_committed. */
     private @Nullable List<AbortedTransaction> aborted;
@@ -145,8 +147,24 @@ public final class FetchedPartition {
         return read == null ? 0 : read.sizeBytes();
     }
 
-    boolean isCold() {
-        return read != null && read.cold();
+    /** The size of the records if they are in memory, and not in a file. */
+    public int heapBytes() {
+        return records() instanceof MemoryRegion ? sizeBytes() : 0;
+    }
+
+    /** Whether the requested offset is before the local log, and may be in the object store. */
+    boolean isOnlyRemote() {
+        return requireServed().log().tiers().isOnlyRemote(requested.wanted().fetchOffset());
+    }
+
+    /** Replaces the time that a fetch waits at least, if the records are not in memory. */
+    void waitIfCold(int minWaitMs) {
+        coldWaitMs = minWaitMs;
+    }
+
+    /** The time that a fetch waits at least; 0 unless the records are on their way from a disk or an object store. */
+    int coldWaitMs() {
+        return read != null && read.cold() ? coldWaitMs : 0;
     }
 
     /** Whether no records were found or are being prefetched. */

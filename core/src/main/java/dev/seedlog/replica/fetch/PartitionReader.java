@@ -6,6 +6,7 @@ import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.AbortedTransaction;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the partitions of this shard, for fetches that arrive here or at other shards. */
 public final class PartitionReader {
+
+    /** The limit for the records from an object store in one read. Unlike local ones, they take memory. */
+    private static final long MAX_REMOTE_BYTES = 8 * 1024 * 1024;
 
     private final PartitionLookup lookup;
     private final ReplicaSelector selector;
@@ -172,7 +176,10 @@ public final class PartitionReader {
             return;
         }
         EpochEnd end = log.endOffsetFor(wanted.lastFetchedEpoch());
-        if (end.endOffset() < 0 || wanted.fetchOffset() < log.logStartOffset()) {
+        if (log.tiers().isOnlyRemote(wanted.fetchOffset())) {
+            // A follower empties its log, whatever that has.
+            return;
+        } else if (end.endOffset() < 0 || wanted.fetchOffset() < log.logStartOffset()) {
             found.fail(ErrorCode.OFFSET_OUT_OF_RANGE);
         } else if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
             found.diverge(end);
@@ -193,13 +200,17 @@ public final class PartitionReader {
 
     /**
      * Truncates a follower that ends at this log's start offset: its older records may differ, and their epochs are no
-     * longer known.
+     * longer known. With tiered storage the manifest knows them, and the follower needs it to start again.
      */
     private static void checkDeletedRecords(FetchedPartition found, PartitionLog log,
             FetchRequest.FetchPartition wanted) {
         if (wanted.fetchOffset() == log.logStartOffset() && wanted.logStartOffset() < log.logStartOffset()
                 && wanted.lastFetchedEpoch() < requireNonNull(log.leaderEpochs().earliest()).epoch()) {
-            found.diverge(log.endOffsetFor(wanted.lastFetchedEpoch()));
+            if (!log.tiers().isOnlyRemote(wanted.fetchOffset() - 1)) {
+                found.diverge(log.endOffsetFor(wanted.lastFetchedEpoch()));
+            } else if (log.tiers().epochs().epochOf(wanted.fetchOffset() - 1) != wanted.lastFetchedEpoch()) {
+                found.fail(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+            }
         }
     }
 
@@ -229,13 +240,16 @@ public final class PartitionReader {
                 boolean first = result.sizeBytes() == 0;
                 long bytesLeft = Math.min(request.maxBytes() - result.sizeBytes(),
                         partition.requested().wanted().partitionMaxBytes());
+                if (partition.isOnlyRemote()) {
+                    bytesLeft = Math.min(bytesLeft, MAX_REMOTE_BYTES - result.heapBytes());
+                }
                 if (first || bytesLeft > 0) {
                     read(request.reader(), partition, (int) Math.max(0, bytesLeft), first);
                 }
             }
             if (partition.error() == ErrorCode.NONE) {
                 PartitionLog log = partition.requireServed().log();
-                partition.offsets(log.highWatermark(), log.lastStableOffset(), log.logStartOffset());
+                partition.offsets(log.highWatermark(), log.lastStableOffset(), log.tiers().startOffset());
             }
             result.count(partition);
         }
@@ -245,6 +259,10 @@ public final class PartitionReader {
         long offset = partition.requested().wanted().fetchOffset();
         ServedPartition served = partition.requireServed();
         try {
+            if (partition.isOnlyRemote()) {
+                readRemote(reader, partition, maxBytes, minOneBatch);
+                return;
+            }
             LogRead read = reader.isFollower() ? readForFollower(reader, partition, maxBytes, minOneBatch)
                     : served.read(offset, maxBytes, minOneBatch, reader.committedOnly());
             if (read.outOfRange()) {
@@ -261,11 +279,27 @@ public final class PartitionReader {
                 ((PartitionLeader) served).onFollowerMetDamage(reader.brokerId());
             }
             // Another ISR member will serve the records, so the client gets an error that it retries.
-            boolean isLast = served instanceof PartitionLeader leader && !leader.hasWholeFollower();
+            boolean isLast = partition.isOnlyRemote()
+                    || served instanceof PartitionLeader leader && !leader.hasWholeFollower();
             partition.fail(isLast ? error : ErrorCode.KAFKA_STORAGE_ERROR);
             if (e instanceof CorruptFileException) {
                 metrics.mark(served.log().partition().topic(), TopicMeter.FAILED_FETCH_REQUESTS, 1);
             }
+        }
+    }
+
+    /** Only the leader reads the object store, and only for consumers. */
+    private static void readRemote(FetchReader reader, FetchedPartition partition, int maxBytes, boolean minOneBatch) {
+        if (reader.isFollower()) {
+            partition.fail(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+        } else if (partition.requireServed() instanceof PartitionLeader leader) {
+            RemoteLog.Read read = requireNonNull(leader.log().tiers().remote()).read(
+                    partition.requested().wanted().fetchOffset(), maxBytes, minOneBatch,
+                    leader.readableEnd(reader.committedOnly()), reader.committedOnly());
+            partition.found(read.batches(), reader.committedOnly() ? read.aborted() : null);
+            partition.waitIfCold(read.minWaitMs());
+        } else {
+            partition.fail(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * waits, and the ACLs may change.
  *
  * <p>Records that are not in memory are prefetched by another thread. A fetch with fewer than min_bytes waits for the
- * disk for at least {@link #COLD_WAIT_MS}.
+ * disk for at least {@link #COLD_WAIT_MS}, and for an object store for at least {@code remote.fetch.max.wait.ms}.
  */
 public final class PendingFetch implements Waiter {
 
@@ -137,7 +137,7 @@ public final class PendingFetch implements Waiter {
     }
 
     private boolean beginToWait(ShardFetchResult own) {
-        int waitMs = isCold(own) ? Math.max(COLD_WAIT_MS, maxWaitMs) : maxWaitMs;
+        int waitMs = Math.max(coldWaitMs(own), maxWaitMs);
         if (waitMs <= 0 || session.size() == 0) {
             return false;
         }
@@ -202,12 +202,12 @@ public final class PendingFetch implements Waiter {
         return urgent || sizeBytes >= minBytes;
     }
 
-    private boolean isCold(ShardFetchResult own) {
-        boolean cold = own.isCold();
+    private int coldWaitMs(ShardFetchResult own) {
+        int waitMs = own.coldWaitMs();
         for (OtherShard other : others) {
-            cold |= requireNonNull(other.newest).isCold();
+            waitMs = Math.max(waitMs, requireNonNull(other.newest).coldWaitMs());
         }
-        return cold;
+        return waitMs;
     }
 
     private void complete(ShardFetchResult own) {

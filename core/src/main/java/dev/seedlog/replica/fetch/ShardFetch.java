@@ -39,7 +39,7 @@ public final class ShardFetch implements Waiter {
     public void begin() {
         WorkTime time = new WorkTime(clock);
         ShardFetchResult first = read(true);
-        send(first, request.waits() || first.isCold(), time);
+        send(first, request.waits() || first.coldWaitMs() > 0, time);
     }
 
     /** Sends no further results. */

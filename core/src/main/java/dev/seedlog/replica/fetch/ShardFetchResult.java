@@ -8,7 +8,8 @@ public final class ShardFetchResult {
 
     private final List<FetchedPartition> partitions;
     private long sizeBytes;
-    private boolean cold;
+    private long heapBytes;
+    private int coldWaitMs;
     private boolean urgent;
     private boolean more;
     private long workNanos;
@@ -24,7 +25,8 @@ public final class ShardFetchResult {
     /** Adds the result of a partition to the totals. */
     void count(FetchedPartition partition) {
         sizeBytes += partition.sizeBytes();
-        cold |= partition.isCold();
+        heapBytes += partition.heapBytes();
+        coldWaitMs = Math.max(coldWaitMs, partition.coldWaitMs());
         urgent |= partition.isUrgent();
     }
 
@@ -37,9 +39,14 @@ public final class ShardFetchResult {
         return sizeBytes;
     }
 
-    /** Whether records are being prefetched from disk. */
-    boolean isCold() {
-        return cold;
+    /** The size of the records that are in memory. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The longest {@link FetchedPartition#coldWaitMs}. */
+    int coldWaitMs() {
+        return coldWaitMs;
     }
 
     /** Whether a partition has a result that must not wait for more data. */

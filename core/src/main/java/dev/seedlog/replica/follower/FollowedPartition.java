@@ -4,13 +4,18 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
+import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RangeRepair;
+import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.append.AppendStatus;
+import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A partition that this broker follows, in one leader epoch. It appends what the leader sends and truncates what
@@ -23,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FollowedPartition {
 
+    private static final Logger LOG = LoggerFactory.getLogger(FollowedPartition.class);
     private static final long UNKNOWN = -1;
 
     private final Uuid topicId;
@@ -32,12 +38,17 @@ public final class FollowedPartition {
     private final BatchCursor cursor = new BatchCursor();
     private PartitionFetchState state = PartitionFetchState.FETCHING;
     private @Nullable BufferSlice appendAfterTruncation;
+    /** The state with which an emptied log continues, until it is durable. */
+    private @Nullable ProducerSnapshot restartProducers;
+    private boolean isInstallingProducers;
     /** Null unless the log has damage. */
     private @Nullable FollowerRepair repair;
     /** The repair that has failed at the leader's damage, until the leader responds to it without an error. */
     private @Nullable FollowerRepair deferredRepair;
     private long leaderHighWatermark = UNKNOWN;
     private long leaderStartOffset = UNKNOWN;
+    /** The records below this offset are in the object store. It is only known during a repair. */
+    private long leaderLocalStartOffset = UNKNOWN;
     /** The offsets that the leader has for this partition, if it is in the fetch session. */
     private boolean inSession;
     private long sessionOffset;
@@ -313,6 +324,33 @@ public final class FollowedPartition {
     void setLeaderOffsets(long highWatermark, long startOffset) {
         leaderHighWatermark = highWatermark;
         leaderStartOffset = startOffset;
+        RemoteLog remote = log.tiers().remote();
+        if (remote != null) {
+            remote.onLeaderStart(startOffset);
+        }
+    }
+
+    void setLeaderLocalStart(long offset) {
+        leaderLocalStartOffset = offset;
+    }
+
+    /** Whether this log is empty, and lacks the producers of earlier records that the object store has. */
+    boolean lacksProducers() {
+        return leaderStartOffset < log.logEndOffset() && log.tiers().lacksProducers();
+    }
+
+    /** Whether this log has the record before an offset, and it is of this leader epoch. */
+    boolean continues(long offset, int epochBefore) {
+        return epochBefore >= 0 && offset <= log.logEndOffset()
+                && log.leaderEpochs().epochOf(offset - 1) == epochBefore;
+    }
+
+    /** Removes all records, because the object store has them. The log starts at the snapshot, with its producers. */
+    void restartAt(ProducerSnapshot producers) {
+        log.probes().hit("tier.follower.restarted");
+        log.probes().report(LOG, new TierEvent.SkippedUploaded(log.partition(), producers.offset()));
+        restartProducers = producers;
+        truncateFullyAndStartAt(producers.offset());
     }
 
     /** Applies the leader's high watermark and log start offset, after the records are written. */
@@ -322,8 +360,9 @@ public final class FollowedPartition {
         if (committedEnd > log.highWatermark()) {
             log.highWatermark(committedEnd);
         }
-        if (state == PartitionFetchState.FETCHING && leaderStartOffset > log.logStartOffset()) {
-            log.deleteRecordsBefore(Math.min(leaderStartOffset, log.highWatermark()), DeletionCause.START_OF_SOURCE);
+        long startOffset = Math.max(leaderStartOffset, leaderLocalStartOffset);
+        if (state == PartitionFetchState.FETCHING && startOffset > log.logStartOffset()) {
+            log.deleteRecordsBefore(Math.min(startOffset, log.highWatermark()), DeletionCause.START_OF_SOURCE);
         }
     }
 
@@ -374,7 +413,14 @@ public final class FollowedPartition {
 
     /** The truncation, or the permission for gaps, is durable. */
     void onAppendable() {
-        if (state != PartitionFetchState.TRUNCATING) {
+        if (state != PartitionFetchState.TRUNCATING || isInstallingProducers) {
+            return;
+        }
+        if (restartProducers != null) {
+            // With a record but without the snapshot, a restarted broker would not notice what it lacks.
+            isInstallingProducers = true;
+            log.tiers().installProducers(restartProducers, () -> isInstallingProducers = false);
+            restartProducers = null;
             return;
         }
         become(PartitionFetchState.FETCHING);

@@ -1,6 +1,7 @@
 package dev.seedlog.replica.follower;
 
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.wire.Api;
@@ -15,11 +16,15 @@ import dev.seedlog.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse
  * Handles OFFSET_OUT_OF_RANGE for a follower. It asks for the leader's log end offset. If that is lower than this
  * log's, after an unclean election, the log is truncated to it. If the leader's log starts after the end of this one,
  * because records were deleted, the log is emptied and starts there.
+ *
+ * <p>After OFFSET_MOVED_TO_TIERED_STORAGE it asks for the leader's first local offset. The log then starts at the end
+ * of an uploaded segment, there or later, with the producers' state from the object store (KIP-405).
  */
 final class OffsetLocator {
 
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
+    private static final long EARLIEST_LOCAL = -4;
 
     /** Receives the result. */
     interface Listener {
@@ -50,6 +55,56 @@ final class OffsetLocator {
         ask(partition, LATEST);
     }
 
+    /** Starts the search for a partition whose next records the leader has deleted locally. */
+    void locateAfterUploaded(FollowedPartition partition) {
+        partition.become(PartitionFetchState.LOCATING);
+        ask(partition, EARLIEST_LOCAL);
+    }
+
+    /** Starts the search for the producers of the records before an empty log. */
+    void locateProducers(FollowedPartition partition) {
+        partition.become(PartitionFetchState.LOCATING);
+        restartFrom(partition, partition.log().logEndOffset());
+    }
+
+    private void takeLocalStart(FollowedPartition partition, long offset) {
+        FollowerRepair repair = partition.repair();
+        if (repair != null && partition.fetchOffset() < offset && offset <= partition.log().logEndOffset()) {
+            // The object store has the damaged records.
+            partition.setLeaderLocalStart(offset);
+            repair.probeFrom(offset);
+            partition.become(PartitionFetchState.FETCHING);
+            listener.onLocated(partition);
+        } else if (offset >= partition.fetchOffset()) {
+            restartFrom(partition, offset);
+        } else {
+            listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+        }
+    }
+
+    private void restartFrom(FollowedPartition partition, long minOffset) {
+        RemoteLog remote = partition.log().tiers().remote();
+        if (remote == null) {
+            // This broker has yet to learn that the topic is tiered.
+            listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+            return;
+        }
+        remote.findRestartPoint(minOffset, partition.leaderEpoch(), point -> {
+            if (partition.state() != PartitionFetchState.LOCATING) {
+                return;
+            } else if (point == null || partition.continues(minOffset, point.epochBefore())) {
+                listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+                return;
+            }
+            try {
+                partition.restartAt(point.producers());
+                listener.onLocated(partition);
+            } catch (LogDirectoryOffline e) {
+                listener.onUnusable(partition, e);
+            }
+        });
+    }
+
     private void ask(FollowedPartition partition, long timestamp) {
         if (!connection.send(Api.LIST_OFFSETS, requests.offset(partition, timestamp), 0,
                 new Receiver(partition, timestamp))) {
@@ -65,7 +120,9 @@ final class OffsetLocator {
         }
         long offset = response.offset();
         long end = partition.log().logEndOffset();
-        if (timestamp == LATEST && offset >= 0 && offset < end) {
+        if (timestamp == EARLIEST_LOCAL) {
+            takeLocalStart(partition, offset);
+        } else if (timestamp == LATEST && offset >= 0 && offset < end) {
             partition.truncateTo(offset);
             listener.onLocated(partition);
         } else if (timestamp == LATEST) {

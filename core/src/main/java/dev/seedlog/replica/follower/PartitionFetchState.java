@@ -11,6 +11,7 @@ enum PartitionFetchState {
     TRUNCATING,
     /**
      * The log end offset is out of the leader's range. Asks for the end, and then for the start of the leader's log.
+     * With tiered storage, the object store has the offset at which this log starts again.
      */
     LOCATING,
     /** Waits after an error of this partition. */

@@ -269,6 +269,8 @@ final class ReplicaFetcher {
         changed.add(PartitionKey.of(partition));
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
             locator.locate(partition);
+        } else if (error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE) {
+            locator.locateAfterUploaded(partition);
         } else if (error == ErrorCode.CORRUPT_MESSAGE && partition.deferRepair()) {
             touched.add(partition);
         } else if (error != ErrorCode.NONE) {
@@ -287,6 +289,10 @@ final class ReplicaFetcher {
 
     private void append(FollowedPartition partition, FetchResponse.PartitionData data) {
         partition.setLeaderOffsets(data.highWatermark(), data.logStartOffset());
+        if (partition.lacksProducers()) {
+            locator.locateProducers(partition);
+            return;
+        }
         if (data.records() instanceof Payload.Bytes bytes && bytes.sizeBytes() > 0) {
             String problem = partition.append(bytes.slice(), GapsField.in(data.unknownTaggedFields()));
             if (problem != null) {

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
@@ -323,13 +322,13 @@ public final class PartitionLeader extends ServedPartition {
      * @throws LogDirectoryOffline if the log's directory is offline
      */
     public void deleteRecordsBefore(long offset) {
-        log.deleteRecordsBefore(offset, DeletionCause.DELETE_RECORDS);
+        log.tiers().deleteRecordsBefore(offset);
         context.moved().accept(log);
     }
 
     /** The low watermark: the smallest log start offset of all live replicas. */
     public long lowWatermark() {
-        return replicas.minStart(log.logStartOffset());
+        return replicas.minStart(log.tiers().startOffset());
     }
 
     /** Whether records up to {@code endOffset} can be acknowledged. */

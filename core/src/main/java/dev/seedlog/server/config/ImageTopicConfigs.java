@@ -1,11 +1,13 @@
 package dev.seedlog.server.config;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.LocalRetention;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.log.config.CompactionConfig;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.config.TieringConfig;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.record.CompressionLevels;
@@ -84,9 +86,23 @@ public final class ImageTopicConfigs implements TopicConfigs {
                         config.getLong(TopicConfigKeys.MIN_COMPACTION_LAG_MS),
                         config.getLong(TopicConfigKeys.MAX_COMPACTION_LAG_MS),
                         config.getLong(TopicConfigKeys.DELETE_RETENTION_MS)))
+                .withTiering(tieringOf(config, cleanup))
                 .withFlushesAcknowledged(flushedAcks())
                 .withProducerIdExpirationMs(broker.of(metadata.image().configs()).getLong(
                         BrokerConfigKeys.PRODUCER_ID_EXPIRATION_MS));
+    }
+
+    private static TieringConfig tieringOf(TopicConfig config, List<String> cleanup) {
+        boolean isEnabled = config.getBoolean(TopicConfigKeys.REMOTE_STORAGE_ENABLE);
+        boolean deletesOnDisable = config.getBoolean(TopicConfigKeys.REMOTE_LOG_DELETE_ON_DISABLE);
+        if (!isEnabled && !deletesOnDisable) {
+            return TieringConfig.OFF;
+        }
+        // A broker's own default can compact a tiered topic, although the controller rejects that.
+        boolean copies = isEnabled && !config.getBoolean(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE)
+                && !cleanup.contains("compact");
+        return new TieringConfig(isEnabled, copies, deletesOnDisable,
+                LocalRetention.TIME.limit(config), LocalRetention.SIZE.limit(config), config.restoredOffsets());
     }
 
     private TopicSettings settingsOf(TopicConfig config) {

@@ -84,6 +84,7 @@ public final class FetchHandler {
                     @Override
                     public void onComplete(List<FetchedPartition> found, long otherShardsNanos) {
                         context.addOtherShard(otherShardsNanos);
+                        holdRecords(context, found);
                         context.respond(response(context, sessionId, found));
                     }
 
@@ -94,6 +95,15 @@ public final class FetchHandler {
                 });
         context.whenAbandoned(fetch::abandon);
         fetch.begin();
+    }
+
+    /** Records from an object store are in memory until the response is sent. */
+    private static void holdRecords(RequestContext context, List<FetchedPartition> found) {
+        for (int i = 0; i < found.size(); i++) {
+            if (found.get(i).heapBytes() > 0) {
+                context.hold(found.get(i).heapBytes());
+            }
+        }
     }
 
     /** A response within the client's quota, so that no later request waits for long. */

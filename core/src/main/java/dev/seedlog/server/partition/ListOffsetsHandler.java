@@ -5,11 +5,19 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.RemoteLog;
+import dev.seedlog.log.TieredLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
+import dev.seedlog.metric.Meter;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.OffsetSearch;
@@ -19,20 +27,26 @@ import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
+import dev.seedlog.server.config.EffectiveBrokerConfigs;
+import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles ListOffsets, versions 1 to 11: returns the first or last offset, or that of a timestamp or of the largest
- * timestamp (version 7, KIP-734). Version 4 has the leader epoch. Versions 8, 9 and 11 have offsets of tiered storage,
- * which is not supported: the earliest local offset is the log start offset, and the others do not exist.
+ * timestamp (version 7, KIP-734). Version 4 has the leader epoch. Versions 8, 9 and 11 have the first local offset,
+ * the last uploaded one (KIP-1005) and the first one that is not uploaded (KIP-1023). Version 10 has a timeout for
+ * searches in an object store (KIP-1075).
  */
 final class ListOffsetsHandler {
 
@@ -40,6 +54,7 @@ final class ListOffsetsHandler {
     private static final long EARLIEST = -2;
     private static final long MAX_TIMESTAMP = -3;
     private static final long EARLIEST_LOCAL = -4;
+    private static final long LATEST_TIERED = -5;
     /** The first versions with the special timestamps -3, -4, -5 and -6. The last two belong to tiered storage. */
     private static final List<Integer> FIRST_VERSIONS = List.of(7, 8, 9, 11);
     private static final byte READ_COMMITTED = 1;
@@ -49,22 +64,36 @@ final class ListOffsetsHandler {
 
     private static final short FIRST_VERSION_WITHOUT_OFFSET = 5;
 
+    private final ShardEnv env;
     private final PartitionLookup lookup;
+    /** {@code remote.list.offsets.request.timeout.ms}. */
+    private final LongSupplier remoteTimeoutMs;
+    private final Meter remoteExpirations;
     private final TurnBudget budget;
     private final OffsetSearch search;
     private final OffsetSearch slicedSearch;
 
-    ListOffsetsHandler(PartitionLookup lookup, Codecs codecs, TurnBudget budget) {
-        this.lookup = lookup;
-        this.budget = budget;
+    ListOffsetsHandler(BrokerShard shard) {
+        Codecs codecs = shard.codecs();
+        EffectiveBrokerConfigs configs = new EffectiveBrokerConfigs(shard.node());
+        this.env = shard.env();
+        this.lookup = shard.partitions();
+        this.budget = shard.turnBudget();
+        this.remoteTimeoutMs = () -> configs.of(shard.metadata().image().configs())
+                .getLong(BrokerConfigKeys.REMOTE_LIST_OFFSETS_REQUEST_TIMEOUT_MS);
+        this.remoteExpirations = new Meter("requests", env.clock()::nanoTime);
         // Copying a byte is a unit of work. Only the one search that takes several turns copies larger batches.
         this.search = new OffsetSearch(codecs, budget, budget.sliceWork());
         this.slicedSearch = new OffsetSearch(codecs.second(), budget, Long.MAX_VALUE);
     }
 
     void handle(RequestContext context, ListOffsetsRequest request) {
-        PendingListOffsets pending = new PendingListOffsets(context, request);
-        budget.deferRequest(context, pending, pending.attempt());
+        new PendingListOffsets(context, request).begin();
+    }
+
+    void report(MetricReport report) {
+        report.add(MetricName.of("kafka.server", "DelayedRemoteListOffsetsMetrics", "ExpiresPerSec"),
+                remoteExpirations);
     }
 
     /** A request whose partitions are searched one after the other, in as many turns as that takes. */
@@ -72,9 +101,11 @@ final class ListOffsetsHandler {
         private final RequestContext context;
         private final ListOffsetsRequest request;
         private final Map<TopicPartition, Integer> named = new LinkedHashMap<>();
-        private final List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
-        /** The responses for the topic that is being searched. */
-        private List<ListOffsetsResponse.ListOffsetsPartitionResponse> partitions = new ArrayList<>();
+        /** The responses by topic and partition, in the order of the request. */
+        private final List<ListOffsetsResponse.@Nullable ListOffsetsPartitionResponse[]> found = new ArrayList<>();
+        private int topicIndex;
+        private int partitionIndex;
+        private @Nullable StoreWait storeWait;
         /** The leader whose search takes several turns. */
         private @Nullable PartitionLeader inSlices;
         /** Whether the end offset was known when the search began. */
@@ -86,10 +117,15 @@ final class ListOffsetsHandler {
             this.context = context;
             this.request = request;
             for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
+                found.add(new ListOffsetsResponse.ListOffsetsPartitionResponse[topic.partitions().size()]);
                 for (ListOffsetsRequest.ListOffsetsPartition partition : topic.partitions()) {
                     named.merge(new TopicPartition(topic.name(), partition.partitionIndex()), 1, Integer::sum);
                 }
             }
+        }
+
+        private void begin() {
+            budget.deferRequest(context, this, attempt());
         }
 
         @Override
@@ -108,30 +144,64 @@ final class ListOffsetsHandler {
             return progress;
         }
 
+        /** Goes through the partitions. Those that wait for an object store are tried again in a later pass. */
         private Progress listTopics(OffsetSearch with) {
-            while (topics.size() < request.topics().size()) {
-                ListOffsetsRequest.ListOffsetsTopic topic = request.topics().get(topics.size());
+            for (; topicIndex < request.topics().size(); topicIndex++) {
+                ListOffsetsRequest.ListOffsetsTopic topic = request.topics().get(topicIndex);
                 Grant grant = lookup.grants().asNodeOr(context.client(), AclOperation.DESCRIBE, ResourceType.TOPIC,
                         topic.name());
-                while (partitions.size() < topic.partitions().size()) {
-                    ListOffsetsRequest.ListOffsetsPartition asked = topic.partitions().get(partitions.size());
-                    if (isByTimestamp(asked.timestamp()) && budget.isSpent()) {
+                var responses = found.get(topicIndex);
+                for (; partitionIndex < responses.length; partitionIndex++) {
+                    ListOffsetsRequest.ListOffsetsPartition asked = topic.partitions().get(partitionIndex);
+                    if (responses[partitionIndex] != null) {
+                        continue;
+                    } else if (isByTimestamp(asked.timestamp()) && budget.isSpent()) {
                         return Progress.NEXT_STEP;
                     }
-                    ListOffsetsResponse.ListOffsetsPartitionResponse response =
-                            list(grant, topic.name(), asked, with);
-                    if (response == null) {
-                        return Progress.NEXT_SLICE;
+                    try {
+                        responses[partitionIndex] = list(grant, topic.name(), asked, with);
+                        if (responses[partitionIndex] == null) {
+                            return Progress.NEXT_SLICE;
+                        }
+                    } catch (RemoteLog.NotLoadedException e) {
+                        responses[partitionIndex] = awaitStore(asked);
                     }
                     inSlices = null;
-                    partitions.add(response);
                 }
+                partitionIndex = 0;
+            }
+            topicIndex = 0;
+            endPass();
+            return Progress.COMPLETE;
+        }
+
+        /** Returns null unless the request has waited long enough. */
+        private ListOffsetsResponse.@Nullable ListOffsetsPartitionResponse awaitStore(
+                ListOffsetsRequest.ListOffsetsPartition asked) {
+            if (storeWait == null) {
+                long timeoutMs = request.timeoutMs() > 0 ? request.timeoutMs() : remoteTimeoutMs.getAsLong();
+                storeWait = new StoreWait(env, timeoutMs, context.guardTask(this::begin));
+                context.whenAbandoned(storeWait::stop);
+            }
+            if (!storeWait.hasExpired()) {
+                return null;
+            }
+            remoteExpirations.mark();
+            return respond(asked, ErrorCode.REQUEST_TIMED_OUT, OffsetFound.NOTHING, context.version());
+        }
+
+        private void endPass() {
+            if (storeWait != null && found.stream().flatMap(Arrays::stream).anyMatch(Objects::isNull)) {
+                storeWait.retryLater();
+                return;
+            }
+            List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
+            for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
                 topics.add(ListOffsetsResponse.ListOffsetsTopicResponse.builder().name(topic.name())
-                        .partitions(partitions).build());
-                partitions = new ArrayList<>();
+                        .partitions(Arrays.stream(found.get(topics.size())).map(Objects::requireNonNull).toList())
+                        .build());
             }
             context.respond(ListOffsetsResponse.builder().topics(topics).build());
-            return Progress.COMPLETE;
         }
 
         /** Returns null if the search needs another slice. */
@@ -170,13 +240,13 @@ final class ListOffsetsHandler {
             if (inSlices != leader) {
                 wasEndKnown = leader.isEndOffsetKnown();
             }
-            OffsetFound found = find(leader, asked.timestamp(), with);
-            if (found == null) {
+            OffsetFound offset = find(leader, asked.timestamp(), with);
+            if (offset == null) {
                 return null;
             }
-            boolean nearEnd = asked.timestamp() == LATEST || found == OffsetFound.NOTHING;
+            boolean nearEnd = asked.timestamp() == LATEST || offset == OffsetFound.NOTHING;
             return nearEnd && !wasEndKnown ? respond(asked, endUnknown(version), OffsetFound.NOTHING, version)
-                    : respond(asked, ErrorCode.NONE, found, version);
+                    : respond(asked, ErrorCode.NONE, offset, version);
         }
 
         private @Nullable OffsetFound find(PartitionLeader leader, long timestamp, OffsetSearch with) {
@@ -184,10 +254,10 @@ final class ListOffsetsHandler {
             if (timestamp == LATEST) {
                 long end = committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();
                 return new OffsetFound(end, NOTHING, leader.leaderEpoch());
-            } else if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-                return with.atStart(leader);
             } else if (!isByTimestamp(timestamp)) {
-                return OffsetFound.NOTHING;
+                long offset = boundary(leader.log(), timestamp);
+                return offset < 0 ? OffsetFound.NOTHING
+                        : new OffsetFound(offset, NOTHING, leader.log().tiers().epochs().epochOf(offset));
             }
             if (inSlices != leader && timestamp == MAX_TIMESTAMP) {
                 with.beginByMaxTimestamp(leader, committedOnly);
@@ -197,6 +267,28 @@ final class ListOffsetsHandler {
             inSlices = with == slicedSearch ? leader : null;
             return with.advance();
         }
+    }
+
+    /**
+     * The start or the end of a tier; -1 if there is none.
+     *
+     * @throws RemoteLog.NotLoadedException if the leader has yet to read it from the object store
+     */
+    private static long boundary(PartitionLog log, long timestamp) {
+        TieredLog tiers = log.tiers();
+        RemoteLog remote = tiers.remote();
+        if (timestamp == EARLIEST_LOCAL) {
+            return log.logStartOffset();
+        } else if (timestamp == EARLIEST && tiers.isStartKnown()) {
+            return tiers.startOffset();
+        } else if (remote == null) {
+            return NOTHING;
+        } else if (!remote.isLoaded()) {
+            throw new RemoteLog.NotLoadedException();
+        } else if (timestamp == LATEST_TIERED) {
+            return remote.endOffset() - 1;
+        }
+        return Math.max(remote.endOffset(), tiers.startOffset());
     }
 
     private static boolean isByTimestamp(long timestamp) {

@@ -52,7 +52,7 @@ public final class OffsetForLeaderEpochHandler {
                     result.requireLeader().leaderEpoch());
         }
         EpochEnd end = error != ErrorCode.NONE ? EpochEnd.UNKNOWN
-                : result.requireLeader().log().endOffsetFor(asked.leaderEpoch());
+                : result.requireLeader().log().tiers().endOffsetFor(asked.leaderEpoch());
         return OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(asked.partition())
                 .errorCode(error.code()).leaderEpoch(end.epoch()).endOffset(end.endOffset()).build();
     }

@@ -34,7 +34,7 @@ final class PartitionApis {
     private PartitionApis() {
     }
 
-    static void register(ApiTable apis, BrokerShard shard, FetchHandler fetch) {
+    static void register(ApiTable apis, BrokerShard shard, FetchHandler fetch, ListOffsetsHandler listOffsets) {
         PartitionLookup partitions = shard.partitions();
         boolean areInternalTopicsWritable =
                 shard.node().config().getBoolean(BrokerConfigKeys.SEEDLOG_INTERNAL_TOPICS_WRITABLE);
@@ -58,7 +58,7 @@ final class PartitionApis {
                 .needs(AclOperation.DESCRIBE, ResourceType.TOPIC).exceptNodes()
                 .exemptsFromQuotas(request -> request.replicaId() >= 0)
                 .failsWith(ListOffsetsHandler::failed)
-                .handledBy(new ListOffsetsHandler(partitions, shard.codecs(), shard.turnBudget())::handle);
+                .handledBy(listOffsets::handle);
         apis.serve(Api.DELETE_RECORDS, DeleteRecordsRequest::read)
                 .ownedByShards(new TopicSplitter<>(DeleteRecordsRequest.topicAccessors(),
                         DeleteRecordsResponse.topicAccessors()))

@@ -20,6 +20,7 @@ public final class PartitionService implements BrokerService {
     private final FetchSessions sessions;
     private final PartitionReader reader;
     private final ShardFetches fetches;
+    private final ListOffsetsHandler listOffsets;
 
     /** Creates the service without fetch sessions. */
     public PartitionService(BrokerShard shard) {
@@ -32,6 +33,7 @@ public final class PartitionService implements BrokerService {
                 new ReplicaSelector(shard.node(), shard.metadata(), env.probes()));
         fetches = new ShardFetches(shard.mailbox(), new PartitionOwnership(shard.owners(), shard.metadata()), reader,
                 sessions, env.clock(), env.timers(), shard.failures());
+        listOffsets = new ListOffsetsHandler(shard);
     }
 
     /** This shard's part of {@code max.incremental.fetch.session.cache.slots}. */
@@ -44,7 +46,7 @@ public final class PartitionService implements BrokerService {
     public void register(ApiTable apis) {
         PartitionApis.register(apis, shard, new FetchHandler(shard.partitions(), reader, sessions, fetches,
                 shard.env().timers(), shard.quotas(), shard.node().config().getInt(BrokerConfigKeys.FETCH_MAX_BYTES),
-                shard.authorizer()));
+                shard.authorizer()), listOffsets);
     }
 
     @Override
@@ -56,6 +58,7 @@ public final class PartitionService implements BrokerService {
     public void report(MetricReport report) {
         sessions.report(report);
         reader.report(report);
+        listOffsets.report(report);
     }
 
     @Override

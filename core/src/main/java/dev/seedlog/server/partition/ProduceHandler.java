@@ -272,7 +272,7 @@ final class ProduceHandler {
             return ProduceResponse.PartitionProduceResponse.builder().index(index).errorCode(part.error().code())
                     .baseOffset(acknowledged ? part.outcome().baseOffset() : -1)
                     .logAppendTimeMs(acknowledged ? part.outcome().appendTimeMs() : -1)
-                    .logStartOffset(part.leader() == null ? -1 : part.leader().log().logStartOffset())
+                    .logStartOffset(part.leader() == null ? -1 : part.leader().log().tiers().startOffset())
                     .recordErrors(rejected).errorMessage(part.outcome().message()).build();
         }
 

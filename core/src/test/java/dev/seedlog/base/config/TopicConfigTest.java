@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,8 +66,8 @@ class TopicConfigTest {
     @Test
     void partitionsMayHaveTheSameRestoredOffset() {
         TopicConfig topic = node().with(Map.of("seedlog.remote.restored.offsets", "7,7, 9"));
-        assertEquals(List.of(7L, 7L, 9L, 0L), Stream.of(0, 1, 2, 3).map(topic::restoredOffset).toList());
-        assertEquals(0, node().restoredOffset(0));
+        assertEquals(List.of(7L, 7L, 9L), topic.restoredOffsets());
+        assertEquals(List.of(), node().restoredOffsets());
     }
 
     private static long retentionMs(String... lines) {

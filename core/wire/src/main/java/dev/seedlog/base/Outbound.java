@@ -40,6 +40,9 @@ public final class Outbound {
 
     /** Appends a file region with one reference, which the connection takes over. */
     public Outbound add(FileRegion region) {
+        if (region instanceof MemoryRegion memory) {
+            return add(memory.bytes());
+        }
         ensureRoom();
         regions[count] = region;
         return added(region.sizeBytes());

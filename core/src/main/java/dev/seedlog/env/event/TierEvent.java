@@ -1,0 +1,82 @@
+package dev.seedlog.env.event;
+
+import dev.seedlog.base.TopicPartition;
+import org.slf4j.Logger;
+
+/** An event of a partition with tiered storage. All offset ranges include {@code lastOffset}. */
+public sealed interface TierEvent extends PartitionEvent {
+    /** A leader has written its epoch into the manifest, which fences all earlier leaders. */
+    record ClaimedManifest(TopicPartition partition, int leaderEpoch, long startOffset, long uploadedEndOffset)
+            implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: leads its manifest in epoch {}; it starts at offset {}, and uploads continue at {}",
+                    partition, leaderEpoch, startOffset, uploadedEndOffset);
+        }
+    }
+
+    /** The manifest lists another segment. */
+    record Uploaded(TopicPartition partition, long firstOffset, long lastOffset, long sizeBytes) implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: uploaded offsets {} to {}, {} bytes", partition, firstOffset, lastOffset, sizeBytes);
+        }
+    }
+
+    /** Retention or DeleteRecords has advanced the start in the manifest. */
+    record AdvancedStart(TopicPartition partition, long firstOffset, long lastOffset, String reason)
+            implements TierEvent, LogEvent.Removal {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: deleted offsets {} to {} in both tiers ({})", partition, firstOffset, lastOffset,
+                    reason);
+        }
+    }
+
+    /** A replica has deleted segments whose records are in the object store. */
+    record DeletedLocally(TopicPartition partition, long firstOffset, long lastOffset) implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: offsets {} to {} are now read from the object store", partition, firstOffset,
+                    lastOffset);
+        }
+    }
+
+    /** A follower begins its log after the uploaded records. */
+    record SkippedUploaded(TopicPartition partition, long toOffset) implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: replicates from offset {}; earlier records are in the object store", partition,
+                    toOffset);
+        }
+    }
+
+    /** The leader lacks uploaded records, after an unclean election or a loss of data. */
+    record CutManifest(TopicPartition partition, long firstOffset, long lastOffset, String url) implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Partition {}: the leader's log differs from the uploaded offsets {} to {}, so the manifest drops"
+                    + " them. Their objects stay in {} until retention passes these offsets", partition, firstOffset,
+                    lastOffset, url);
+        }
+    }
+
+    /** The manifest was missing, damaged or outdated, and the indexes of the segments have replaced it. */
+    record RebuiltManifest(TopicPartition partition, String reason, long startOffset, long uploadedEndOffset)
+            implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: {}. Rebuilt it from the objects: it starts at offset {}, and uploads continue at {}",
+                    partition, reason, startOffset, uploadedEndOffset);
+        }
+    }
+
+    /** Objects do not connect to the log, because records between them are missing. */
+    record SetAsideObjects(TopicPartition partition, long belowOffset, String url) implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: the objects below offset {} in {} do not connect to its log. They are not served,"
+                    + " and stay until the topic is deleted", partition, belowOffset, url);
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package dev.seedlog.log;
+
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.log.LogReader.Purpose;
+import dev.seedlog.log.config.TieringConfig;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.SmallFiles;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.segment.Segment;
+import dev.seedlog.log.segment.SegmentList;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The local segments of a tiered log, as uploads and retention see them. Methods that touch the disk throw {@link
+ * LogDirectoryOffline} if the directory is, or goes, offline, and {@link CorruptFileException} at damage.
+ */
+public final class LocalTier {
+    private final PartitionLog log;
+    private final BatchCursor cursor = new BatchCursor();
+
+    /**
+     * The part of a segment from an offset on.
+     *
+     * @param timestampMs the time from which its age counts
+     */
+    public record Part(long endOffset, long sizeBytes, long timestampMs) {
+    }
+
+    public LocalTier(PartitionLog log) {
+        this.log = log;
+    }
+
+    /** Whether the files may be read and deleted now. */
+    public boolean isUsable() {
+        return !log.isClosed() && log.isOnline() && log.isAppendable();
+    }
+
+    /** The segments that have rolled, from {@code fromOffset} on, that end at or below {@code maxEndOffset}. */
+    public List<Part> closedSegments(long fromOffset, long maxEndOffset) {
+        SegmentList segments = log.state().segments;
+        List<Part> parts = new ArrayList<>();
+        for (int number = Math.max(0, segments.floor(fromOffset)); number < segments.size() - 1
+                && segments.get(number + 1).baseOffset() <= maxEndOffset; number++) {
+            Segment segment = segments.get(number);
+            parts.add(new Part(segments.get(number + 1).baseOffset(), bytesFrom(segment, fromOffset),
+                    segment.retentionTimestampMs()));
+        }
+        return parts;
+    }
+
+    /** The size of the batches from an offset on. */
+    public long bytesFrom(long offset) {
+        SegmentList segments = log.state().segments;
+        return segments.all().stream().skip(Math.max(0, segments.floor(offset)))
+                .mapToLong(segment -> bytesFrom(segment, offset)).sum();
+    }
+
+    private int bytesFrom(Segment segment, long offset) {
+        try {
+            return segment.sizeBytes()
+                    - (offset <= segment.baseOffset() ? 0 : log.state().search(() -> segment.positionOf(offset)));
+        } catch (CorruptFileException e) {
+            // Too low a size keeps more records. The scrubber examines the segment.
+            return 0;
+        }
+    }
+
+    /** Whether the log has the record before this offset. A compaction may have removed it. */
+    public boolean endsWithBatch(long offset) {
+        if (offset > log.gapsBelow()) {
+            return true;
+        }
+        BatchPosition last = log.batchAt(offset - 1);
+        if (last != null) {
+            last.region().release();
+        }
+        return last != null && last.baseOffset() < offset;
+    }
+
+    /**
+     * The end of the oldest segments that are beyond {@code local.retention.ms} or {@code .bytes}; 0 if there is none.
+     * An expired active segment is rolled, so that it can be uploaded.
+     */
+    public long expireSegments() {
+        LogState state = log.state();
+        TieringConfig config = state.config.tiering();
+        SegmentList segments = state.segments;
+        long nowMs = state.context.clock().epochMillis();
+        long surplusBytes = config.localRetentionBytes() < 0 ? -1 : segments.sizeBytes() - config.localRetentionBytes();
+        int count = 0;
+        for (; count < segments.size(); count++) {
+            Segment segment = segments.get(count);
+            boolean isActive = count == segments.size() - 1;
+            // A timestamp in the future must not keep an uploaded segment on the disk (KAFKA-20609).
+            long rolledMs = isActive ? nowMs : segments.get(count + 1).createdMs();
+            long ageMs = nowMs - Math.min(segment.retentionTimestampMs(), rolledMs);
+            boolean isOld = config.localRetentionMs() >= 0 && ageMs > config.localRetentionMs();
+            if (!isOld && surplusBytes < segment.sizeBytes() || isActive && !roll()) {
+                break;
+            }
+            surplusBytes -= segment.sizeBytes();
+        }
+        return count == 0 ? 0 : segments.get(count).baseOffset();
+    }
+
+    /** Rolls the active segment if it has records, all of them committed. Returns whether it did. */
+    public boolean roll() {
+        LogState state = log.state();
+        log.write();
+        if (state.segments.active().sizeBytes() == 0 || state.highWatermark < state.logEndOffset
+                || !state.context.rolls().hasRoom()) {
+            return false;
+        }
+        try {
+            log.storage().appender.roll(state.logEndOffset);
+            return true;
+        } catch (DiskException e) {
+            throw state.context.health().fail("rolling " + state.directory, e);
+        }
+    }
+
+    /** The base offset of the segment that has this offset, or of the first one. */
+    public long segmentBaseOf(long offset) {
+        SegmentList segments = log.state().segments;
+        return segments.get(Math.max(0, segments.floor(offset))).baseOffset();
+    }
+
+    /**
+     * Finds batches for an upload, with the checks that precede their replication. The caller passes the region to
+     * {@link #copyVerified}.
+     */
+    public LogRead read(long offset, int maxBytes, long endOffset) {
+        return log.state().search(() -> log.reader().readWarm(offset, maxBytes, true, endOffset, Purpose.FOLLOWER));
+    }
+
+    /**
+     * Copies the batches of a {@link #read} at an offset, and verifies their checksums, offsets and epochs in the copy.
+     *
+     * @param onBatch gets each batch in the target; an incomplete last one is left out
+     */
+    public void copyVerified(FileRegion region, long offset, MutableDirectBuffer target, int targetOffset,
+            Consumer<RecordBatch> onBatch) {
+        LogState state = log.state();
+        Segment segment = state.segments.get(state.segments.floor(offset));
+        state.search(() -> {
+            cursor.wrap(target, targetOffset, region.read(0, target, targetOffset, region.sizeBytes()));
+            long nextOffset = -1;
+            while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().isCrcValid()) {
+                RecordBatch batch = cursor.batch();
+                // The read has checked the offset of the first batch.
+                BatchSequence.check(state, segment, nextOffset < 0 ? batch.baseOffset() : nextOffset, batch);
+                nextOffset = batch.nextOffset();
+                onBatch.accept(batch);
+            }
+            if (nextOffset < 0) {
+                throw new CorruptFileException(segment.file().path(), "the batch at offset " + offset + " is damaged");
+            }
+            return nextOffset;
+        });
+    }
+
+    /** Whether the snapshot of the producers at this offset may still be on its way to the disk. */
+    public boolean isSnapshotPending(long offset) {
+        return log.flushes().isSnapshotPending(offset);
+    }
+
+    /** The snapshot of the producers at the base offset of a segment; null if there is no valid one. */
+    public @Nullable ProducerSnapshot producersAt(long offset) {
+        LogState state = log.state();
+        byte[] bytes = state.search(() -> state.snapshots.contains(offset)
+                ? SmallFiles.read(state.context.disk(), state.snapshots.path(offset)) : null);
+        ProducerSnapshot snapshot = bytes == null ? null : new ProducerSnapshot(offset, bytes);
+        return snapshot != null && snapshot.isValid() ? snapshot : null;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.seedlog.log;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.Invariant;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.segment.Segment;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition's log as clients see it: its {@link RemoteLog}, if it has one, followed by its local segments. The
+ * {@link PartitionLog} itself knows only the local ones, so its log start offset is the first local offset.
+ */
+public final class TieredLog {
+    private final PartitionLog local;
+    private @Nullable RemoteLog remote;
+
+    TieredLog(PartitionLog local) {
+        this.local = local;
+    }
+
+    /** The remote part; null without tiered storage. */
+    public @Nullable RemoteLog remote() {
+        return remote;
+    }
+
+    /** Turns tiered storage on or, with null, off. */
+    public void attach(@Nullable RemoteLog newRemote) {
+        remote = newRemote;
+    }
+
+    /** The first offset that may be read from any tier; only a lower bound unless {@link #isStartKnown()}. */
+    public long startOffset() {
+        return remote == null ? local.logStartOffset() : Math.min(remote.startOffset(), local.logStartOffset());
+    }
+
+    public boolean isStartKnown() {
+        return remote == null || remote.isLoaded() || remote.startOffset() >= local.logStartOffset();
+    }
+
+    /** Whether the record at this offset is, or may be, in the object store alone. */
+    public boolean isOnlyRemote(long offset) {
+        return remote != null && offset < local.logStartOffset() && offset >= remote.startOffset();
+    }
+
+    /**
+     * Advances the start for DeleteRecords. With tiered storage that takes effect in a later turn.
+     *
+     * @param offset at most the high watermark
+     */
+    public void deleteRecordsBefore(long offset) {
+        if (remote == null) {
+            local.deleteRecordsBefore(offset, DeletionCause.DELETE_RECORDS);
+        } else {
+            remote.deleteRecordsBefore(offset);
+        }
+    }
+
+    /**
+     * Like {@link PartitionLog#batchByTimestamp}, in both tiers.
+     *
+     * @throws RemoteLog.NotLoadedException if the result is not known yet
+     */
+    public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
+        long from = Math.max(fromOffset, startOffset());
+        BatchPosition found = isOnlyRemote(from) ? requireNonNull(remote).batchByTimestamp(timestampMs, from) : null;
+        return found != null ? found : local.batchByTimestamp(timestampMs, from);
+    }
+
+    /**
+     * Like {@link PartitionLog#batchOfMaxTimestamp}, in both tiers.
+     *
+     * @throws RemoteLog.NotLoadedException if the result is not known yet
+     */
+    public @Nullable BatchPosition batchOfMaxTimestamp() {
+        long remoteMs = isOnlyRemote(startOffset()) ? requireNonNull(remote).maxTimestampMs() : -1;
+        long localMs = local.state().segments.all().stream().mapToLong(Segment::maxTimestampMs).max().orElseThrow();
+        BatchPosition found =
+                remoteMs >= 0 && remoteMs >= localMs ? requireNonNull(remote).batchByTimestamp(remoteMs, 0) : null;
+        return found != null ? found : local.batchOfMaxTimestamp();
+    }
+
+    /** The leader epochs of both tiers, as far as they are known. Callers must not change them. */
+    public LeaderEpochs epochs() {
+        if (remote == null) {
+            return local.leaderEpochs();
+        }
+        LeaderEpochs both = LeaderEpochs.of(remote.epochs());
+        both.truncateFromEnd(local.logStartOffset());
+        both.append(local.leaderEpochs().entries());
+        return both;
+    }
+
+    /** The end of a leader epoch in both tiers. */
+    public EpochEnd endOffsetFor(int leaderEpoch) {
+        return epochs().endOf(leaderEpoch, local.logEndOffset());
+    }
+
+    /** Whether the local log has neither records nor a snapshot of the producers that wrote the earlier ones. */
+    public boolean lacksProducers() {
+        return remote != null && local.segmentCount() == 1 && local.sizeBytes() == 0
+                && local.queuedEndOffset() == local.logEndOffset() && local.producers().size() == 0
+                && !local.state().snapshots.contains(local.logEndOffset());
+    }
+
+    /**
+     * Gives an empty local log the state of the producers at its end.
+     *
+     * @param done called in a later turn, when the state is durable, before {@link PartitionLog.Listener#onAppendable}
+     */
+    public void installProducers(ProducerSnapshot snapshot, Runnable done) {
+        Invariant.check(local.sizeBytes() == 0 && snapshot.offset() == local.logEndOffset(), "log-installed-producers",
+                local.partition(), "the producers at offset %d are installed in a log that ends at %d or has records",
+                snapshot.offset(), local.logEndOffset());
+        snapshot.loadInto(local.producers(), 0);
+        local.flushes().keep(snapshot);
+        awaitSnapshot(snapshot.offset(), done);
+    }
+
+    private void awaitSnapshot(long offset, Runnable done) {
+        local.flushes().awaitSnapshots(() -> {
+            if (local.flushes().isSnapshotPending(offset)) {
+                awaitSnapshot(offset, done);
+            } else {
+                done.run();
+                local.storage().reportAppendable();
+            }
+        });
+    }
+}

@@ -1,0 +1,117 @@
+package dev.seedlog.tier;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.env.event.LogEvent.DeletionCause;
+import dev.seedlog.env.event.TierEvent;
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes a replica's segments that are beyond {@code local.retention.ms} or {@code .bytes}, once the store has their
+ * records. The manifest must list them with the same leader epoch, and a listing must show their objects.
+ */
+final class LocalRetention {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalRetention.class);
+
+    private final PartitionTier tier;
+    private final TaskSteps steps;
+    private boolean isRunning;
+    private @Nullable RemoteSegment suspect;
+
+    LocalRetention(PartitionTier tier) {
+        this.tier = tier;
+        this.steps = new TaskSteps(tier.context, "confirm an upload");
+    }
+
+    boolean isFailing() {
+        return steps.isFailing();
+    }
+
+    void stop() {
+        steps.stop();
+    }
+
+    /** Begins a check, unless one is running. */
+    void advance() {
+        long expiredEnd = tier.local.isUsable() ? tier.local.expireSegments() : 0;
+        if (isRunning || !mayDeleteBelow(expiredEnd)) {
+            return;
+        }
+        isRunning = true;
+        if (tier.isLeader()) {
+            confirm(tier.claimedSegments());
+            return;
+        }
+        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(manifest -> confirm(manifest.segments()), error -> {
+            if (error.kind() == StoreError.Kind.NOT_FOUND) {
+                // The leader has not written it yet.
+                end();
+            } else {
+                steps.retry(error, this::end);
+            }
+        }));
+    }
+
+    private boolean mayDeleteBelow(long offset) {
+        return offset > tier.log.logStartOffset() && tier.log.config().tiering().copies();
+    }
+
+    private void confirm(@Nullable RemoteSegments uploaded) {
+        long endOffset = uploaded == null ? 0 : deletableEnd(uploaded, Long.MAX_VALUE);
+        if (!mayDeleteBelow(endOffset)) {
+            steps.succeeded();
+            end();
+            return;
+        }
+        List<RemoteSegment> needed = requireNonNull(uploaded).between(tier.log.logStartOffset(), endOffset);
+        tier.objects.list(needed.get(0).baseOffset(), endOffset, steps.then(listing -> {
+            steps.succeeded();
+            long intactEnd = Math.min(endOffset, firstBrokenOffset(needed, listing));
+            deleteBelow(deletableEnd(uploaded, intactEnd));
+            end();
+        }, error -> steps.retry(error, this::end)));
+    }
+
+    /** The end of the expired segments whose records are all among these, and below a limit; 0 if there is none. */
+    private long deletableEnd(RemoteSegments uploaded, long maxOffset) {
+        if (!tier.local.isUsable()) {
+            return 0;
+        }
+        long endOffset = tier.local.segmentBaseOf(Math.min(Math.min(maxOffset, tier.local.expireSegments()),
+                Math.min(uploaded.endOffset(), tier.log.highWatermark())));
+        return Lineage.endsWith(tier.log, endOffset, uploaded.epochOf(endOffset - 1)) ? endOffset : 0;
+    }
+
+    private long firstBrokenOffset(List<RemoteSegment> needed, List<ListedObject> listing) {
+        for (var broken : tier.objects.findBroken(needed, listing).entrySet()) {
+            // The first time, the leader may have dropped the segment since the manifest was read.
+            if (broken.getKey().equals(suspect)) {
+                tier.onBroken(broken.getKey(), broken.getValue());
+            }
+            suspect = broken.getKey();
+            return suspect.baseOffset();
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private void deleteBelow(long offset) {
+        if (mayDeleteBelow(offset)) {
+            tier.context.env.probes().hit("tier.local.deleted");
+            tier.context.env.probes().report(LOG,
+                    new TierEvent.DeletedLocally(tier.log.partition(), tier.log.logStartOffset(), offset - 1));
+            tier.deleteLocallyBefore(offset, DeletionCause.UPLOADED);
+        }
+    }
+
+    private void end() {
+        isRunning = false;
+    }
+}

@@ -1,0 +1,315 @@
+package dev.seedlog.tier;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.event.TierEvent;
+import dev.seedlog.env.store.ObjectContent;
+import dev.seedlog.env.store.PutCondition;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.tier.bucket.BadObjectException;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import dev.seedlog.tier.bucket.SegmentName;
+import dev.seedlog.tier.bucket.TopicDescription;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A leader's hold on the manifest of its partition, for one leader epoch. It reads the manifest, fits it to the local
+ * log, and claims it by writing its epoch. Each later change is a compare-and-swap, one at a time.
+ *
+ * <p>A put that has timed out may take effect at any later time, until another one succeeds. So a put is repeated until
+ * the version has changed, and a segment stays {@linkplain #mayList pending} until then.
+ */
+final class ManifestOwner {
+    private static final Logger LOG = LoggerFactory.getLogger(ManifestOwner.class);
+
+    private final PartitionTier tier;
+    private final int leaderEpoch;
+    private final boolean isDisabled;
+    private final Runnable onChanged;
+    private final TaskSteps steps;
+    /** The stored manifest after it was fitted to the log; null until then, and while a later leader has it. */
+    private @Nullable PartitionManifest current;
+    private PutCondition unchanged = PutCondition.IF_ABSENT;
+    private boolean isClaimed;
+    private boolean wasClaimed;
+    private boolean isBusy;
+    private boolean isPutUncertain;
+    private int damagedReads;
+    private @Nullable RemoteSegments pending;
+    private long wantedStartOffset;
+    private String wantedStartReason = "";
+
+    /**
+     * Reads nothing yet.
+     *
+     * @param isDisabled whether tiered storage is being turned off, so that the manifest must list nothing
+     * @param onChanged called when the segments, the claim or the pending segment may have changed
+     */
+    ManifestOwner(PartitionTier tier, int leaderEpoch, boolean isDisabled, Runnable onChanged) {
+        this.tier = tier;
+        this.leaderEpoch = leaderEpoch;
+        this.isDisabled = isDisabled;
+        this.onChanged = onChanged;
+        this.steps = new TaskSteps(tier.context, "update a manifest");
+    }
+
+    /** The manifest for reads; null if it is not known. */
+    @Nullable PartitionManifest current() {
+        return current;
+    }
+
+    /** The manifest if this leader has written it last, as far as it knows. Only that allows changes of objects. */
+    @Nullable PartitionManifest claimed() {
+        return isClaimed ? current : null;
+    }
+
+    /** Whether a put of this leader lists the segment, or may still do so. */
+    boolean mayList(SegmentName name) {
+        return current != null && current.segments().lists(name) || pending != null && pending.lists(name);
+    }
+
+    boolean isPublishing() {
+        return pending != null;
+    }
+
+    boolean isFailing() {
+        return steps.isFailing();
+    }
+
+    /** Lists an uploaded segment, unless the manifest has changed so that it no longer fits. */
+    void publish(RemoteSegments uploaded) {
+        pending = uploaded;
+        update();
+    }
+
+    /** Advances the start of the partition to an offset that is committed. */
+    void advanceStart(long offset, String reason) {
+        if (offset > wantedStartOffset) {
+            wantedStartOffset = offset;
+            wantedStartReason = reason;
+            update();
+        }
+    }
+
+    void stop() {
+        steps.stop();
+    }
+
+    /** Reads the manifest, unless a request is under way. Something else may have changed or damaged it. */
+    void load() {
+        if (!isBusy) {
+            isBusy = true;
+            read();
+        }
+    }
+
+    private void read() {
+        tier.objects.readUnchecked(BucketLayout.MANIFEST, steps.then(this::onRead, error -> {
+            if (error.kind() != StoreError.Kind.NOT_FOUND) {
+                steps.retry(error, this::read);
+            } else if (isDisabled) {
+                isClaimed = false;
+                idle();
+            } else {
+                rebuild(null, PutCondition.IF_ABSENT, url() + " is missing");
+            }
+        }));
+    }
+
+    private void onRead(ObjectContent content) {
+        PutCondition condition = PutCondition.ifVersion(content.version());
+        PartitionManifest stored;
+        try {
+            stored = tier.objects.decodeManifest(content.bytes());
+        } catch (BadObjectException e) {
+            StoreError error = e.at(url());
+            if (error.kind() == StoreError.Kind.DAMAGED && ++damagedReads >= ManifestRebuild.READS_UNTIL_DAMAGED) {
+                rebuild(null, condition, error.toString());
+            } else {
+                steps.retry(error, this::read);
+            }
+            return;
+        }
+        damagedReads = 0;
+        boolean reachesLog = isDisabled || stored.segments().endOffset() >= tier.log.logStartOffset();
+        if (stored.leaderEpoch() > leaderEpoch) {
+            onFenced(stored.leaderEpoch());
+        } else if (isClaimed && condition.equals(unchanged) && reachesLog) {
+            idle();
+        } else if (isDisabled || stored.isDisabled()) {
+            adopt(RemoteSegments.emptyAt(tier.log.logStartOffset()), stored.sequence(), 0, condition);
+        } else {
+            fit(stored, condition);
+        }
+    }
+
+    private void onFenced(int laterEpoch) {
+        tier.context.env.probes().hit("tier.manifest.fenced");
+        isClaimed = false;
+        current = null;
+        onChanged.run();
+        // Usually the metadata ends this leadership before the next attempt.
+        if (steps.isFailing()) {
+            steps.logFailure(new StoreError(StoreError.Kind.CONDITION_FAILED, url(), "it has leader epoch "
+                    + laterEpoch + ", and this broker leads in epoch " + leaderEpoch));
+        }
+        steps.retry(this::read);
+    }
+
+    private void fit(PartitionManifest stored, PutCondition condition) {
+        long agreedEnd = Lineage.agreedEnd(tier.log, stored);
+        RemoteSegments listed = stored.segments();
+        if (agreedEnd < listed.endOffset() && !listed.all().isEmpty()) {
+            report("tier.manifest.cut", new TierEvent.CutManifest(tier.log.partition(),
+                    Math.max(agreedEnd, listed.startOffset()), listed.endOffset() - 1, tier.objects.url()));
+        }
+        RemoteSegments agreed = listed.cutAt(agreedEnd).startingAt(tier.minStartOffset());
+        if (agreed.endOffset() < tier.log.logStartOffset()) {
+            rebuild(stored.with(agreed), condition, url() + " ends at offset " + agreed.endOffset()
+                    + ", before the local log");
+        } else {
+            adopt(agreed, stored.sequence(), stored.setAsideBelow(), condition);
+        }
+    }
+
+    /** Replaces a manifest that cannot be used. {@code stored} has what can still be believed of it. */
+    private void rebuild(@Nullable PartitionManifest stored, PutCondition condition, String reason) {
+        isClaimed = false;
+        damagedReads = 0;
+        // A lost sequence must not repeat, or a late put could meet its version again.
+        long sequence = stored != null ? stored.sequence() : tier.context.random.nextLong() >>> Short.SIZE;
+        if (isDisabled) {
+            adopt(RemoteSegments.emptyAt(tier.log.logStartOffset()), sequence, 0, condition);
+            return;
+        }
+        new ManifestRebuild(tier, steps, stored == null ? RemoteSegments.emptyAt(0) : stored.segments(), found -> {
+            if (found.maxLeaderEpoch() > leaderEpoch) {
+                onFenced(found.maxLeaderEpoch());
+            } else if (found.maxLeaderEpoch() < 0 && !found.isRestored() && stored == null && tier.isRestored()) {
+                steps.retry(new StoreError(StoreError.Kind.NOT_FOUND, tier.objects.url() + "/" + BucketLayout.RESTORED,
+                        "the topic waits for it; run seedlog tier restore again if that was interrupted"), this::read);
+            } else {
+                onRebuilt(found, stored, reason);
+                long setAsideBelow = found.hasObjectsBelow() ? found.segments().startOffset() : 0;
+                adopt(found.segments(), sequence, Math.max(setAsideBelow, stored == null ? 0 : stored.setAsideBelow()),
+                        condition);
+            }
+        }).start();
+    }
+
+    private void onRebuilt(ManifestRebuild.Result found, @Nullable PartitionManifest stored, String reason) {
+        RemoteSegments segments = found.segments();
+        if (found.maxLeaderEpoch() >= 0) {
+            report("tier.manifest.rebuilt", new TierEvent.RebuiltManifest(tier.log.partition(), reason,
+                    segments.startOffset(), segments.endOffset()));
+        }
+        if (found.hasObjectsBelow() && (stored == null || stored.setAsideBelow() < segments.startOffset())) {
+            report("tier.objects.set-aside",
+                    new TierEvent.SetAsideObjects(tier.log.partition(), segments.startOffset(), tier.objects.url()));
+        }
+    }
+
+    private void adopt(RemoteSegments segments, long sequence, long setAsideBelow, PutCondition condition) {
+        current = new PartitionManifest(tier.describeTopic(), tier.log.partition().partition(), leaderEpoch, sequence,
+                isDisabled, setAsideBelow, segments);
+        unchanged = condition;
+        isClaimed = false;
+        onChanged.run();
+        write();
+    }
+
+    private void idle() {
+        steps.succeeded();
+        isBusy = false;
+        update();
+    }
+
+    /** Writes the manifest if it should differ from the stored one, and no request is under way. */
+    void update() {
+        if (!isBusy && isClaimed) {
+            isBusy = true;
+            write();
+        }
+    }
+
+    private void write() {
+        PartitionManifest before = requireNonNull(current);
+        RemoteSegments published = pending;
+        RemoteSegments segments = before.segments().startingAt(wantedStartOffset);
+        if (published != null) {
+            segments = segments.with(published.all().get(0), published.epochs());
+        }
+        TopicDescription topic = tier.describeTopic();
+        if (isClaimed && !isPutUncertain && segments == before.segments() && topic.equals(before.topic())) {
+            isBusy = false;
+            if (published != null) {
+                pending = null;
+                onChanged.run();
+            }
+        } else if (!tier.context.check.isPassed()) {
+            steps.retry(this::write);
+        } else {
+            put(new PartitionManifest(topic, before.partition(), leaderEpoch, before.sequence() + 1, isDisabled,
+                    before.setAsideBelow(), segments), published);
+        }
+    }
+
+    private void put(PartitionManifest next, @Nullable RemoteSegments published) {
+        isPutUncertain = true;
+        tier.objects.store().put(tier.objects.key(BucketLayout.MANIFEST), BufferSlice.of(next.encode()), unchanged,
+                steps.then(version -> onWritten(next, published, version), error -> {
+                    if (error.kind() == StoreError.Kind.CONDITION_FAILED) {
+                        tier.context.env.probes().hit("tier.manifest.conflict");
+                        isClaimed = false;
+                        steps.retry(this::read);
+                    } else {
+                        steps.retry(error, this::write);
+                    }
+                }));
+    }
+
+    private void onWritten(PartitionManifest written, @Nullable RemoteSegments published, String version) {
+        RemoteSegments before = requireNonNull(current).segments();
+        RemoteSegments after = written.segments();
+        TopicPartition partition = tier.log.partition();
+        if (!wasClaimed && !isDisabled) {
+            report("tier.manifest.claimed",
+                    new TierEvent.ClaimedManifest(partition, leaderEpoch, before.startOffset(), before.endOffset()));
+        }
+        if (after.startOffset() > before.startOffset()) {
+            report("tier.start.advanced", new TierEvent.AdvancedStart(partition, before.startOffset(),
+                    after.startOffset() - 1, wantedStartReason));
+        }
+        if (published != null) {
+            pending = null;
+            RemoteSegment segment = published.all().get(0);
+            if (after.lists(segment.name())) {
+                report("tier.segment.uploaded", new TierEvent.Uploaded(partition, segment.baseOffset(),
+                        segment.endOffset() - 1, segment.sizeBytes()));
+            }
+        }
+        current = written;
+        unchanged = PutCondition.ifVersion(version);
+        isPutUncertain = false;
+        isClaimed = true;
+        wasClaimed = true;
+        onChanged.run();
+        idle();
+    }
+
+    private void report(String probe, TierEvent event) {
+        tier.context.env.probes().hit(probe);
+        tier.context.env.probes().report(LOG, event);
+    }
+
+    private String url() {
+        return tier.objects.url() + "/" + BucketLayout.MANIFEST;
+    }
+}

@@ -1,0 +1,236 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.metric.BudgetMetrics;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.tier.bucket.SegmentName;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The indexes and chunks that a shard has read from the store, or is reading, within a limit of bytes. All readers of
+ * the same bytes share one request and one copy.
+ *
+ * <p>An entry is not evicted before its reader had the time to come back for it. If such entries fill the cache,
+ * further reads wait in order, and nothing is read ahead. So a fetch of many partitions is slow, but neither exhausts
+ * the heap (KAFKA-19763) nor evicts its own reads.
+ */
+final class RemoteCache {
+    /** The time for which an entry stays after its last use, if its reader has not reached its end. */
+    private static final long PINNED_NANOS = Nanos.ofSeconds(2);
+    /** The same for an entry that was read to its end. A fetch may read twice before it responds. */
+    private static final long CONSUMED_NANOS = Nanos.ofMillis(20);
+    /** A waiting read is dropped if no reader has asked for it for so long. */
+    private static final long ABANDONED_NANOS = Nanos.ofSeconds(5);
+    private static final int MAX_WAITING = 1_000;
+    private static final int ENTRY_BYTES = 256;
+
+    private final ShardEnv env;
+    private final long maxBytes;
+    private final BrokerQuota quota;
+    private final Supplier<TierSettings> settings;
+    private final Timer timer;
+    /** The entries that are loaded or being loaded, the least recently used one first. */
+    private final Map<Key, Entry<?>> entries = new LinkedHashMap<>();
+    private final Map<Key, Entry<?>> waiting = new LinkedHashMap<>();
+    private long usedBytes;
+    private long rejections;
+
+    /**
+     * The name of an entry.
+     *
+     * @param chunk the number of a chunk, or {@link #INDEX}
+     */
+    record Key(long reader, SegmentName segment, int chunk) {
+        static final int INDEX = -1;
+    }
+
+    /**
+     * Something to read.
+     *
+     * @param sizeBytes the memory that it takes, and the bytes that count for the quota
+     * @param onChanged called when it is loaded, or when a reader that still waits for it has to ask again
+     */
+    record Source<T>(Key key, Class<T> type, long sizeBytes, Consumer<StoreDone<T>> read, Runnable onChanged) {
+    }
+
+    private static final class Entry<T> {
+        private final Source<T> source;
+        private @Nullable T value;
+        private boolean isLoading;
+        private long askedNanos;
+        /** The end of its pin or, after a failure, of its backoff. */
+        private long untilNanos;
+        private int failures;
+        private int damagedReads;
+        private @Nullable StoreError damage;
+
+        private Entry(Source<T> source, long nowNanos) {
+            this.source = source;
+            this.askedNanos = nowNanos;
+            this.untilNanos = nowNanos;
+        }
+
+        private long chargedBytes() {
+            return source.sizeBytes + ENTRY_BYTES;
+        }
+    }
+
+    RemoteCache(ShardEnv env, long maxBytes, BrokerQuota quota, Supplier<TierSettings> settings) {
+        this.env = env;
+        this.maxBytes = maxBytes;
+        this.quota = quota;
+        this.settings = settings;
+        this.timer = env.timers().create("remote reads", this::loadWaiting);
+    }
+
+    long usedBytes() {
+        return usedBytes;
+    }
+
+    /**
+     * The value of an entry; null if it is not loaded yet.
+     *
+     * @throws CorruptFileException if the object was missing or damaged several times in a row
+     */
+    <T> @Nullable T get(Source<T> source) {
+        long now = env.clock().nanoTime();
+        Entry<?> entry = entries.remove(source.key);
+        if (entry != null) {
+            entries.put(source.key, entry);
+            entry.askedNanos = now;
+            entry.untilNanos = now + PINNED_NANOS;
+            return source.type.cast(entry.value);
+        }
+        entry = waiting.get(source.key);
+        if (entry != null) {
+            entry.askedNanos = now;
+            if (entry.damage != null) {
+                throw new CorruptFileException(entry.damage.url(), entry.damage.reason());
+            }
+        } else if (waiting.size() < MAX_WAITING) {
+            waiting.put(source.key, new Entry<>(source, now));
+            timer.startIn(0);
+        } else {
+            rejections++;
+        }
+        return null;
+    }
+
+    /** The value of an entry if it is loaded. Otherwise it is read ahead, if that takes nothing from other readers. */
+    <T> @Nullable T readAhead(Source<T> source) {
+        Entry<?> known = entries.get(source.key);
+        if (known != null) {
+            return source.type.cast(known.value);
+        }
+        Entry<T> entry = new Entry<>(source, env.clock().nanoTime());
+        if (waiting.isEmpty() && quota.waitNanos() == 0 && pinnedBytes() + entry.chargedBytes() <= maxBytes / 4 * 3
+                && makeRoom(entry.chargedBytes())) {
+            env.probes().hit("tier.read.ahead");
+            load(entry);
+        }
+        return null;
+    }
+
+    /** A reader has reached the end of an entry. */
+    void onConsumed(Key key) {
+        Entry<?> entry = entries.get(key);
+        if (entry != null) {
+            entry.untilNanos = env.clock().nanoTime() + CONSUMED_NANOS;
+        }
+    }
+
+    private boolean isPinned(Entry<?> entry) {
+        return entry.isLoading || entry.untilNanos - env.clock().nanoTime() > 0;
+    }
+
+    private long pinnedBytes() {
+        return entries.values().stream().filter(this::isPinned).mapToLong(Entry::chargedBytes).sum();
+    }
+
+    /** A chunk that exceeds the limit is read when no other chunk is left. Its index has to stay. */
+    private boolean makeRoom(long sizeBytes) {
+        Iterator<Entry<?>> oldest = entries.values().iterator();
+        while (usedBytes + sizeBytes > maxBytes && oldest.hasNext()) {
+            Entry<?> entry = oldest.next();
+            if (!isPinned(entry)) {
+                oldest.remove();
+                usedBytes -= entry.chargedBytes();
+            }
+        }
+        return usedBytes + sizeBytes <= maxBytes || entries.isEmpty() || usedBytes <= maxBytes + sizeBytes
+                && entries.keySet().stream().allMatch(key -> key.chunk == Key.INDEX);
+    }
+
+    private void loadWaiting() {
+        long now = env.clock().nanoTime();
+        long delayNanos = Long.MAX_VALUE;
+        boolean isBlocked = false;
+        for (Entry<?> entry : List.copyOf(waiting.values())) {
+            long backoffNanos = entry.untilNanos - now;
+            if (backoffNanos > 0) {
+                delayNanos = Math.min(delayNanos, backoffNanos);
+            } else if (now - entry.askedNanos > ABANDONED_NANOS) {
+                waiting.remove(entry.source.key);
+                entry.source.onChanged.run();
+            } else if (!isBlocked && quota.waitNanos() == 0 && makeRoom(entry.chargedBytes())) {
+                waiting.remove(entry.source.key);
+                load(entry);
+            } else if (!isBlocked) {
+                env.probes().hit(quota.waitNanos() > 0 ? "tier.read.throttled" : "tier.cache.full");
+                isBlocked = true;
+                delayNanos = Math.min(delayNanos, Math.max(CONSUMED_NANOS, quota.waitNanos()));
+            }
+        }
+        if (delayNanos != Long.MAX_VALUE) {
+            timer.startIn(delayNanos);
+        }
+    }
+
+    private <T> void load(Entry<T> entry) {
+        entry.isLoading = true;
+        entries.put(entry.source.key, entry);
+        usedBytes += entry.chargedBytes();
+        quota.take(entry.source.sizeBytes);
+        entry.source.read.accept(StoreDone.of(value -> {
+            entry.isLoading = false;
+            entry.value = value;
+            entry.untilNanos = env.clock().nanoTime() + PINNED_NANOS;
+            entry.source.onChanged.run();
+        }, error -> onFailed(entry, error)));
+    }
+
+    private void onFailed(Entry<?> entry, StoreError error) {
+        entry.isLoading = false;
+        entries.remove(entry.source.key);
+        usedBytes -= entry.chargedBytes();
+        boolean isDamage = error.kind() == StoreError.Kind.DAMAGED || error.kind() == StoreError.Kind.NOT_FOUND;
+        entry.damagedReads = isDamage ? entry.damagedReads + 1 : 0;
+        entry.damage = entry.damagedReads >= ManifestRebuild.READS_UNTIL_DAMAGED ? error : null;
+        entry.untilNanos = env.clock().nanoTime()
+                + Math.min(ABANDONED_NANOS, settings.get().backoffNanosAfter(++entry.failures));
+        waiting.put(entry.source.key, entry);
+        timer.startIn(0);
+        entry.source.onChanged.run();
+    }
+
+    void report(MetricReport report) {
+        BudgetMetrics.report(report, "remote-read-bytes", pinnedBytes(), maxBytes, rejections);
+        report.gauge(BudgetMetrics.name("Waiting", "remote-read-bytes"), waiting.size());
+    }
+
+    void stop() {
+        timer.stop();
+        waiting.clear();
+    }
+}

@@ -1,0 +1,187 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.MemoryRegion;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.log.BatchPosition;
+import dev.seedlog.log.LogRead;
+import dev.seedlog.log.RemoteLog;
+import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.RecordBatch;
+import dev.seedlog.tier.bucket.Chunk;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import dev.seedlog.tier.bucket.SegmentIndex;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds batches in a partition's uploaded segments, by offset or by timestamp, through the shard's cache. */
+final class RemoteReader {
+    private static final int CHUNKS_AHEAD = 4;
+    /** A smaller part of a chunk is copied, so that a response keeps little more memory than it is charged for. */
+    private static final int MIN_SHARED_DIVISOR = 4;
+
+    private final PartitionTier tier;
+    private final RemoteCache cache;
+    private final long id;
+    private final BatchCursor cursor = new BatchCursor();
+
+    RemoteReader(PartitionTier tier) {
+        this.tier = tier;
+        this.cache = tier.context.cache;
+        this.id = tier.context.random.nextLong();
+    }
+
+    /** See {@link RemoteLog#read}. The result has batches of one chunk. */
+    RemoteLog.Read read(RemoteSegments uploaded, long offset, int maxBytes, boolean minOneBatch, long upperBound,
+            boolean committedOnly) {
+        int segmentNumber = uploaded.indexOf(offset);
+        RemoteSegment segment = segmentNumber < uploaded.all().size() ? uploaded.all().get(segmentNumber) : null;
+        SegmentIndex index = segment == null ? null : cache.get(indexOf(segment));
+        if (segment == null || index == null) {
+            return result(LogRead.COLD, List.of());
+        }
+        int number = index.chunkOf(offset);
+        RemoteCache.Source<byte[]> source = chunkOf(segment, index, number);
+        byte[] chunk = cache.get(source);
+        if (chunk == null) {
+            return result(LogRead.COLD, List.of());
+        }
+        long bound = Math.min(upperBound, segment.endOffset());
+        RecordBatch first = firstWithRecords(chunk, offset, Math.min(bound, index.chunks().get(number).endOffset()));
+        if (first.baseOffset() >= bound || first.sizeBytes() > maxBytes && !minOneBatch) {
+            return result(first.baseOffset() >= bound ? LogRead.NOTHING : LogRead.TOO_LARGE, List.of());
+        }
+        int from = first.bufferOffset();
+        int to;
+        long endOffset;
+        do {
+            to = cursor.position();
+            endOffset = cursor.batch().nextOffset();
+        } while (cursor.next() == BatchCursor.Step.BATCH && cursor.position() - from <= maxBytes
+                && cursor.batch().baseOffset() < bound);
+        if (to == chunk.length) {
+            cache.onConsumed(source.key());
+            if (endOffset >= segment.endOffset()) {
+                cache.onConsumed(indexOf(segment).key());
+            }
+        }
+        if (to > chunk.length / MIN_SHARED_DIVISOR) {
+            readAhead(uploaded, segmentNumber, number + 1);
+        }
+        tier.context.env.probes().hit("tier.read");
+        return result(LogRead.found(regionOf(chunk, from, to), false),
+                committedOnly ? index.abortedBetween(offset, endOffset) : List.of());
+    }
+
+    RemoteLog.Read result(LogRead batches, List<AbortedTransaction> aborted) {
+        return new RemoteLog.Read(batches, aborted, tier.context.settings.fetchMaxWaitMs());
+    }
+
+    /** Moves the cursor to the batch with an offset. Empty batches are skipped, except the last one. */
+    private RecordBatch firstWithRecords(byte[] chunk, long offset, long bound) {
+        cursor.wrap(new UnsafeBuffer(chunk), 0, chunk.length).next();
+        while (cursor.batch().nextOffset() <= offset
+                || cursor.batch().recordCount() == 0 && cursor.batch().nextOffset() < bound) {
+            cursor.next();
+        }
+        return cursor.batch();
+    }
+
+    private static FileRegion regionOf(byte[] chunk, int from, int to) {
+        BufferSlice batches = BufferSlice.of(chunk).slice(from, to - from);
+        boolean isShared = batches.lengthBytes() >= chunk.length / MIN_SHARED_DIVISOR;
+        return new MemoryRegion(isShared ? batches : BufferSlice.of(batches.toByteArray()));
+    }
+
+    /** Requests the next chunks, as far as the local log does not have their records. */
+    private void readAhead(RemoteSegments uploaded, int firstSegment, int firstChunk) {
+        int left = CHUNKS_AHEAD;
+        int number = firstChunk;
+        long localStart = tier.log.logStartOffset();
+        for (RemoteSegment segment : uploaded.all().subList(firstSegment, uploaded.all().size())) {
+            SegmentIndex index =
+                    left == 0 || segment.baseOffset() >= localStart ? null : cache.readAhead(indexOf(segment));
+            if (index == null) {
+                return;
+            }
+            int end = Math.min(index.chunks().size(), index.chunkOf(localStart - 1) + 1);
+            for (; number < end && left > 0; number++, left--) {
+                cache.readAhead(chunkOf(segment, index, number));
+            }
+            number = 0;
+        }
+    }
+
+    /** See {@link RemoteLog#batchByTimestamp}. */
+    @Nullable BatchPosition batchByTimestamp(RemoteSegments uploaded, long timestampMs, long fromOffset) {
+        for (RemoteSegment segment : uploaded.between(fromOffset, tier.log.logStartOffset())) {
+            if (segment.maxTimestampMs() < timestampMs) {
+                continue;
+            }
+            SegmentIndex index = require(indexOf(segment));
+            for (int number = index.chunkOf(fromOffset); number < index.chunks().size(); number++) {
+                BatchPosition found = index.chunks().get(number).maxTimestampMs() < timestampMs ? null
+                        : search(require(chunkOf(segment, index, number)), timestampMs, fromOffset);
+                if (found != null && found.baseOffset() < segment.endOffset()) {
+                    tier.context.env.probes().hit("tier.read.timestamp");
+                    return found;
+                }
+            }
+        }
+        return null;
+    }
+
+    private <T> T require(RemoteCache.Source<T> source) {
+        T value = cache.get(source);
+        if (value == null) {
+            throw new RemoteLog.NotLoadedException();
+        }
+        // A search needs it only once, unless it has to be repeated.
+        if (source.key().chunk() != RemoteCache.Key.INDEX) {
+            cache.onConsumed(source.key());
+        }
+        return value;
+    }
+
+    private @Nullable BatchPosition search(byte[] chunk, long timestampMs, long fromOffset) {
+        cursor.wrap(new UnsafeBuffer(chunk), 0, chunk.length);
+        while (cursor.next() == BatchCursor.Step.BATCH) {
+            RecordBatch batch = cursor.batch();
+            if (batch.maxTimestamp() >= timestampMs && batch.nextOffset() > fromOffset) {
+                return new BatchPosition(batch.baseOffset(), batch.lastOffset(), batch.maxTimestamp(),
+                        batch.partitionLeaderEpoch(), new MemoryRegion(
+                                BufferSlice.of(chunk).slice(batch.bufferOffset(), batch.sizeBytes())));
+            }
+        }
+        return null;
+    }
+
+    private RemoteCache.Source<SegmentIndex> indexOf(RemoteSegment segment) {
+        // The decoded index refers to the object's bytes.
+        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), RemoteCache.Key.INDEX),
+                SegmentIndex.class, 2L * segment.indexBytes(),
+                done -> tier.objects.readIndex(segment, counted(segment.indexBytes(), done)), tier::wake);
+    }
+
+    private RemoteCache.Source<byte[]> chunkOf(RemoteSegment segment, SegmentIndex index, int number) {
+        Chunk chunk = index.chunks().get(number);
+        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), number), byte[].class,
+                chunk.sizeBytes(), done -> tier.objects.readChunk(segment, chunk, counted(chunk.sizeBytes(), done)),
+                tier::wake);
+    }
+
+    private <T> StoreDone<T> counted(int sizeBytes, StoreDone<T> done) {
+        tier.count(TierMeter.FETCH_REQUESTS, 1);
+        return StoreDone.of(value -> {
+            tier.count(TierMeter.FETCH_BYTES, sizeBytes);
+            done.onSuccess(value);
+        }, error -> {
+            tier.onReadFailed(error);
+            done.onFailure(error);
+        });
+    }
+}

@@ -1,0 +1,87 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.RemoteLog;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the end of an uploaded segment at which a follower can begin its log, and reads the producers' state there. */
+final class RestartSearch {
+    private final PartitionTier tier;
+    private final TaskSteps steps;
+    private final long minOffset;
+    private final int leaderEpoch;
+    private final Consumer<RemoteLog.@Nullable RestartPoint> done;
+
+    /** Prepares a search as {@link RemoteLog#findRestartPoint} describes it. */
+    RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch,
+            Consumer<RemoteLog.@Nullable RestartPoint> done) {
+        this.tier = tier;
+        this.steps = new TaskSteps(tier.context, "read the producers for a follower");
+        this.minOffset = minOffset;
+        this.leaderEpoch = leaderEpoch;
+        this.done = done;
+    }
+
+    void start() {
+        tier.count(TierMeter.RESTART_REQUESTS, 1);
+        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, this::fail));
+    }
+
+    private void onManifest(PartitionManifest manifest) {
+        if (manifest.leaderEpoch() != leaderEpoch) {
+            // Until the leader has claimed it, the manifest may describe another history than its log.
+            done.accept(null);
+            return;
+        }
+        RemoteSegments uploaded = manifest.segments();
+        // A segment that was cut, or is of another topic, has no state for its end.
+        Deque<RemoteSegment> candidates = new ArrayDeque<>(uploaded.between(minOffset - 1, Long.MAX_VALUE));
+        candidates.removeIf(segment -> segment.isRestored() || segment.endOffset() != segment.name().endOffset());
+        tryNext(candidates, uploaded.epochOf(minOffset - 1));
+    }
+
+    private void tryNext(Deque<RemoteSegment> candidates, int epochBefore) {
+        RemoteSegment segment = tier.context.settings.skipsAllUploaded() ? candidates.pollLast() : candidates.poll();
+        if (segment == null) {
+            succeed(ProducerSnapshot.of(minOffset, List.of()), epochBefore);
+            return;
+        }
+        tier.objects.readIndex(segment, steps.then(index -> {
+            ProducerSnapshot producers = new ProducerSnapshot(segment.endOffset(), index.producers().toByteArray());
+            if (producers.isValid()) {
+                succeed(producers, epochBefore);
+            } else {
+                tryNext(candidates, epochBefore);
+            }
+        }, error -> {
+            boolean isLost = error.kind() == StoreError.Kind.DAMAGED || error.kind() == StoreError.Kind.NOT_FOUND;
+            if (isLost && (!candidates.isEmpty() || tier.restartFailures >= ManifestRebuild.READS_UNTIL_DAMAGED)) {
+                steps.logFailure(error);
+                tryNext(candidates, epochBefore);
+            } else {
+                tier.restartFailures += isLost ? 1 : 0;
+                fail(error);
+            }
+        }));
+    }
+
+    private void succeed(ProducerSnapshot producers, int epochBefore) {
+        tier.restartFailures = 0;
+        done.accept(new RemoteLog.RestartPoint(producers, epochBefore));
+    }
+
+    private void fail(StoreError error) {
+        tier.count(TierMeter.RESTART_ERRORS, 1);
+        steps.logFailure(error);
+        done.accept(null);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.log.LeaderEpochs;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Selects, from the segments that were ever uploaded, a contiguous chain that leads into a local log. */
+final class SegmentChain {
+    private static final Comparator<Link> BY_UPLOAD =
+            Comparator.comparingInt((Link link) -> link.segment.name().leaderEpoch())
+                    .thenComparingLong(link -> link.segment.uploadedMs());
+
+    private final List<Link> candidates = new ArrayList<>();
+
+    /**
+     * A segment that may be part of the log.
+     *
+     * @param logStartOffset a start that the partition has had
+     */
+    private record Link(RemoteSegment segment, LeaderEpochs epochs, long logStartOffset) {
+        /** Whether it has the record before this offset, and that can precede one of this epoch. */
+        boolean canPrecede(long offset, int epoch) {
+            return segment.baseOffset() < offset && offset <= segment.endOffset()
+                    && (epoch < 0 || epochs.epochOf(offset - 1) <= epoch);
+        }
+    }
+
+    /** Adds the segments of a manifest or of an index. */
+    void add(RemoteSegments found) {
+        LeaderEpochs epochs = LeaderEpochs.of(found.epochs());
+        found.all().forEach(segment -> candidates.add(new Link(segment, epochs, found.startOffset())));
+    }
+
+    /**
+     * The chain that reaches furthest into the log. Other replicas may have deleted their copies up to its end.
+     *
+     * @param minStartOffset the partition is known to start there or later
+     */
+    RemoteSegments build(PartitionLog log, long minStartOffset) {
+        long localStart = log.logStartOffset();
+        List<Link> inLog = new ArrayList<>(candidates);
+        inLog.removeIf(link -> !Lineage.endsWith(log, link.segment.endOffset(),
+                link.epochs.epochOf(link.segment.endOffset() - 1)));
+        inLog.sort(Comparator.comparingLong((Link link) -> link.segment.endOffset()).reversed());
+        long maxEndOffset = Long.MAX_VALUE;
+        for (Link last : inLog) {
+            long endOffset = last.segment.endOffset();
+            if (endOffset < maxEndOffset) {
+                RemoteSegments chain = endingAt(endOffset, last.epochs.epochOf(endOffset - 1), minStartOffset, log);
+                if (chain.startOffset() <= localStart) {
+                    return chain;
+                }
+                maxEndOffset = chain.startOffset();
+            }
+        }
+        return endingAt(localStart, log.leaderEpochs().epochOf(localStart), minStartOffset, log);
+    }
+
+    /** Goes back from an offset, because only the epochs after a segment tell whether it is of this history. */
+    private RemoteSegments endingAt(long endOffset, int maxEpoch, long minStartOffset, PartitionLog log) {
+        Deque<Link> links = new ArrayDeque<>();
+        long startOffset = minStartOffset;
+        long offset = endOffset;
+        int epoch = maxEpoch;
+        while (offset > startOffset) {
+            Link link = before(offset, epoch);
+            if (link == null) {
+                break;
+            }
+            links.addFirst(new Link(link.segment.cutAt(offset), link.epochs, link.logStartOffset));
+            startOffset = Math.max(startOffset, Math.min(link.logStartOffset, log.logStartOffset()));
+            offset = link.segment.baseOffset();
+            epoch = link.epochs.epochOf(offset);
+        }
+        LeaderEpochs epochs = new LeaderEpochs();
+        for (Link link : links) {
+            epochs.append(link.epochs.between(link.segment.baseOffset(), link.segment.endOffset()));
+        }
+        return new RemoteSegments(offset, links.stream().map(Link::segment).toList(), epochs.entries())
+                .startingAt(startOffset);
+    }
+
+    /** The latest history that can precede an offset; of its segments, that of the latest upload. */
+    private @Nullable Link before(long offset, int maxEpoch) {
+        return candidates.stream().filter(link -> link.canPrecede(offset, maxEpoch))
+                .max(Comparator.comparingInt((Link link) -> link.epochs.epochOf(offset - 1)).thenComparing(BY_UPLOAD))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,194 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.store.ObjectUpload;
+import dev.seedlog.env.store.PutCondition;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.LogRead;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import dev.seedlog.tier.bucket.SegmentIndex;
+import dev.seedlog.tier.bucket.SegmentName;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Uploads the records of a range of offsets, and then their index. It verifies each batch in the buffer that it sends,
+ * so that no damage of the disk reaches the store. It reads a slice in each turn, and has one part in memory.
+ */
+final class SegmentUpload {
+    /** The longest wait for the disk, in case that a prefetch does not wake this upload. */
+    private static final long DISK_WAIT_NANOS = Nanos.ofMillis(100);
+
+    private final PartitionTier tier;
+    private final SegmentName name;
+    private final StoreDone<RemoteSegments> done;
+    private final TaskSteps steps;
+    private final ObjectUpload object;
+    private final ChunkTable chunks;
+    private final int partBytes;
+    private final int sliceBytes;
+    private UnsafeBuffer part;
+    private int filledBytes;
+    private long nextOffset;
+    private boolean awaitsDisk;
+    private boolean isComplete;
+
+    /**
+     * Prepares an upload.
+     *
+     * @param expectedBytes an estimate of its size
+     * @param done gets the segment with its epochs
+     */
+    SegmentUpload(PartitionTier tier, SegmentName name, long expectedBytes, StoreDone<RemoteSegments> done) {
+        TierSettings settings = tier.context.settings;
+        this.tier = tier;
+        this.name = name;
+        this.done = done;
+        this.steps = new TaskSteps(tier.context, "upload a segment");
+        this.object = tier.objects.store().upload(tier.objects.key(name + BucketLayout.LOG_SUFFIX));
+        this.chunks = new ChunkTable(settings.chunkBytes());
+        this.partBytes = settings.partBytes(tier.objects.store());
+        this.sliceBytes = settings.chunkBytes() / 2;
+        this.part = new UnsafeBuffer(new byte[(int) Math.min(expectedBytes, partBytes + sliceBytes)]);
+        this.nextOffset = name.baseOffset();
+    }
+
+    SegmentName name() {
+        return name;
+    }
+
+    void start() {
+        steps.runIn(0, this::advance);
+    }
+
+    void onLocalReadable() {
+        if (awaitsDisk) {
+            start();
+        }
+    }
+
+    /** Ends the upload without a result. */
+    void stop() {
+        steps.stop();
+        if (!isComplete) {
+            object.abort();
+        }
+    }
+
+    private void advance() {
+        awaitsDisk = false;
+        try {
+            if (!tier.local.isUsable()) {
+                fail("the log is closed");
+            } else if (filledBytes > partBytes) {
+                sendPart();
+            } else if (nextOffset < name.endOffset()) {
+                readSlice();
+            } else {
+                complete();
+            }
+        } catch (CorruptFileException e) {
+            tier.context.env.probes().hit("tier.upload.damaged");
+            fail(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void readSlice() {
+        long throttleNanos = tier.context.copyQuota.waitNanos();
+        if (throttleNanos > 0) {
+            tier.context.env.probes().hit("tier.upload.throttled");
+            steps.runIn(throttleNanos, this::advance);
+            return;
+        }
+        LogRead read = tier.local.read(nextOffset, sliceBytes, name.endOffset());
+        FileRegion region = read.region();
+        if (read.cold()) {
+            awaitDisk();
+        } else if (region == null) {
+            fail("the local log no longer has offset " + nextOffset);
+        } else {
+            try {
+                copy(region);
+            } finally {
+                region.release();
+            }
+            start();
+        }
+    }
+
+    private void awaitDisk() {
+        awaitsDisk = true;
+        steps.runIn(DISK_WAIT_NANOS, this::advance);
+    }
+
+    private void copy(FileRegion region) {
+        if (filledBytes + region.sizeBytes() > part.capacity()) {
+            int capacity = Math.max(filledBytes + region.sizeBytes(), partBytes + sliceBytes);
+            part = new UnsafeBuffer(Arrays.copyOf(part.byteArray(), capacity));
+        }
+        int before = filledBytes;
+        tier.local.copyVerified(region, nextOffset, part, filledBytes, batch -> {
+            chunks.add(batch, part.byteArray(), filledBytes);
+            filledBytes += batch.sizeBytes();
+            nextOffset = batch.nextOffset();
+        });
+        tier.context.copyQuota.take(filledBytes - before);
+    }
+
+    /** All parts but the last have the same size, which some stores require. */
+    private void sendPart() {
+        tier.context.env.probes().hit("tier.upload.part");
+        object.append(new BufferSlice(part, 0, partBytes), steps.then(sent -> {
+            filledBytes -= partBytes;
+            byte[] next = new byte[Math.max(filledBytes, partBytes + sliceBytes)];
+            part.getBytes(partBytes, next, 0, filledBytes);
+            part = new UnsafeBuffer(next);
+            advance();
+        }, this::fail));
+    }
+
+    private void complete() {
+        ProducerSnapshot producers = tier.local.producersAt(name.endOffset());
+        if (producers == null && tier.local.isSnapshotPending(name.endOffset())) {
+            awaitDisk();
+            return;
+        }
+        PartitionLog log = tier.log;
+        if (nextOffset != name.endOffset() || log.lastStableOffset() < name.endOffset()) {
+            fail("its records do not end at offset " + name.endOffset() + ", or are not stable");
+            return;
+        }
+        SegmentIndex index = new SegmentIndex(name, tier.startOffset(), tier.context.env.clock().epochMillis(),
+                chunks.finish(), log.leaderEpochs().between(name.baseOffset(), name.endOffset()),
+                log.abortedTransactions(name.baseOffset(), name.endOffset()),
+                producers == null ? BufferSlice.EMPTY : BufferSlice.of(producers.bytes()));
+        object.complete(new BufferSlice(part, 0, filledBytes), steps.then(sent -> putIndex(index), this::fail));
+    }
+
+    private void putIndex(SegmentIndex index) {
+        isComplete = true;
+        byte[] encoded = index.encode();
+        RemoteSegments uploaded =
+                new RemoteSegments(name.baseOffset(), List.of(index.toSegment(encoded)), index.epochs());
+        tier.objects.store().put(tier.objects.key(name + BucketLayout.INDEX_SUFFIX), BufferSlice.of(encoded),
+                PutCondition.NONE, steps.then(version -> done.onSuccess(uploaded), this::fail));
+    }
+
+    private void fail(String reason) {
+        fail(new StoreError(StoreError.Kind.REJECTED, tier.objects.url() + "/" + name + BucketLayout.LOG_SUFFIX,
+                reason));
+    }
+
+    private void fail(StoreError error) {
+        stop();
+        done.onFailure(error);
+    }
+}

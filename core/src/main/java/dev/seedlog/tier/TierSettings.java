@@ -1,0 +1,42 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
+import dev.seedlog.env.store.ObjectStore;
+
+/**
+ * The broker's settings for tiered storage.
+ *
+ * @param intervalNanos {@code remote.log.manager.task.interval.ms}
+ * @param sweepIntervalNanos {@code seedlog.remote.sweep.interval.ms}
+ * @param backoffNanos {@code remote.log.manager.task.retry.backoff.ms}
+ * @param maxBackoffNanos {@code remote.log.manager.task.retry.backoff.max.ms}
+ * @param chunkBytes {@code seedlog.remote.chunk.bytes}
+ * @param fetchMaxWaitMs {@code remote.fetch.max.wait.ms}
+ * @param skipsAllUploaded {@code follower.fetch.last.tiered.offset.enable}
+ */
+record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNanos, long maxBackoffNanos,
+        int chunkBytes, int fetchMaxWaitMs, boolean skipsAllUploaded) {
+    private static final int CHUNKS_IN_PART = 4;
+
+    static TierSettings of(Config config) {
+        return new TierSettings(Nanos.ofMillis(config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS)),
+                Nanos.ofMillis(config.getLong(BrokerConfigKeys.SEEDLOG_REMOTE_SWEEP_INTERVAL_MS)),
+                Nanos.ofMillis(config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_TASK_RETRY_BACKOFF_MS)),
+                Nanos.ofMillis(config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_TASK_RETRY_BACKOFF_MAX_MS)),
+                config.getInt(BrokerConfigKeys.SEEDLOG_REMOTE_CHUNK_BYTES),
+                config.getInt(BrokerConfigKeys.REMOTE_FETCH_MAX_WAIT_MS),
+                config.getBoolean(BrokerConfigKeys.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE));
+    }
+
+    /** The size of each part of an upload but the last. */
+    int partBytes(ObjectStore store) {
+        return Math.max(store.minPartBytes(), CHUNKS_IN_PART * chunkBytes);
+    }
+
+    /** The wait after so many failures in a row. It doubles with each one. */
+    long backoffNanosAfter(int failures) {
+        return (long) Math.min(maxBackoffNanos, Math.scalb((double) backoffNanos, failures - 1));
+    }
+}

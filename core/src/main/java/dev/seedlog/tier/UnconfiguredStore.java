@@ -1,0 +1,72 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.Timers;
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.env.store.ObjectContent;
+import dev.seedlog.env.store.ObjectStore;
+import dev.seedlog.env.store.ObjectUpload;
+import dev.seedlog.env.store.PutCondition;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store of a broker that has none, although a topic is tiered. It acts like one that is down, so the broker keeps
+ * all segments, and does not take its first local offset for the start of a partition.
+ */
+final class UnconfiguredStore implements ObjectStore {
+    private static final StoreError ERROR = new StoreError(StoreError.Kind.REJECTED, "this broker",
+            "a topic has remote.storage.enable=true; set seedlog.remote.storage.url as on the other brokers");
+
+    private final Timers timers;
+
+    UnconfiguredStore(Timers timers) {
+        this.timers = timers;
+    }
+
+    private void fail(StoreDone<?> done) {
+        timers.create("unconfigured store", () -> done.onFailure(ERROR)).startIn(0);
+    }
+
+    @Override
+    public String url() {
+        return "(no store)";
+    }
+
+    @Override
+    public void put(String key, BufferSlice content, PutCondition condition, StoreDone<String> done) {
+        fail(done);
+    }
+
+    @Override
+    public ObjectUpload upload(String key) {
+        throw new IllegalStateException("an upload begins only after the manifest was written");
+    }
+
+    @Override
+    public int minPartBytes() {
+        return 1;
+    }
+
+    @Override
+    public void abortUploads(String prefix, StoreDone<@Nullable Void> done) {
+        fail(done);
+    }
+
+    @Override
+    public void get(String key, long position, int maxBytes, StoreDone<ObjectContent> done) {
+        fail(done);
+    }
+
+    @Override
+    public void list(String prefix, String afterKey, StoreDone<List<ListedObject>> done) {
+        fail(done);
+    }
+
+    @Override
+    public void delete(String key, StoreDone<@Nullable Void> done) {
+        fail(done);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import dev.seedlog.tier.bucket.SegmentName;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Uploads a leader's closed segments one after the other, and those again whose objects are missing or damaged. */
+final class Uploader {
+    private final PartitionTier tier;
+    private final ManifestOwner manifest;
+    private final int leaderEpoch;
+    private final Runnable onLeftovers;
+    private final TaskSteps steps;
+    private final Runnable retry;
+    private final Set<RemoteSegment> broken = new LinkedHashSet<>();
+    private @Nullable SegmentUpload upload;
+    private boolean isPaused = true;
+    private boolean isBackingOff;
+
+    /**
+     * Starts paused.
+     *
+     * @param onLeftovers called when an upload may leave objects that the manifest will not list
+     */
+    Uploader(PartitionTier tier, ManifestOwner manifest, int leaderEpoch, Runnable onLeftovers) {
+        this.tier = tier;
+        this.manifest = manifest;
+        this.leaderEpoch = leaderEpoch;
+        this.onLeftovers = onLeftovers;
+        this.steps = new TaskSteps(tier.context, "upload a segment");
+        this.retry = () -> steps.run(this::advance);
+    }
+
+    /** The segment that is being uploaded. */
+    @Nullable SegmentName uploading() {
+        return upload == null ? null : upload.name();
+    }
+
+    boolean isFailing() {
+        return steps.isFailing();
+    }
+
+    /** Starts no further upload, or does so again. */
+    void setPaused(boolean paused) {
+        isPaused = paused;
+        advance();
+    }
+
+    /** An object of a listed segment is missing or damaged. It is replaced if the local log still has its records. */
+    void onBroken(RemoteSegment segment) {
+        broken.add(segment);
+        advance();
+    }
+
+    void onLocalReadable() {
+        if (upload != null) {
+            upload.onLocalReadable();
+        }
+    }
+
+    /** Starts the next upload, if there is one and nothing holds it back. */
+    void advance() {
+        PartitionManifest claimed = manifest.claimed();
+        if (claimed == null || upload != null || isPaused || isBackingOff || manifest.isPublishing()
+                || !tier.log.config().tiering().copies() || !tier.local.isUsable()) {
+            return;
+        }
+        try {
+            UploadRange range = nextRange(claimed.segments());
+            if (range == null) {
+                steps.succeeded();
+            } else if (tier.context.uploads.tryAcquire(retry)) {
+                begin(range);
+            }
+        } catch (CorruptFileException e) {
+            backOff(new StoreError(StoreError.Kind.REJECTED, tier.objects.url(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    private @Nullable UploadRange nextRange(RemoteSegments uploaded) {
+        long localStart = tier.log.logStartOffset();
+        broken.removeIf(segment -> !uploaded.lists(segment.name())
+                || Math.max(segment.baseOffset(), uploaded.startOffset()) < localStart);
+        if (!broken.isEmpty()) {
+            RemoteSegment first = broken.iterator().next();
+            tier.context.env.probes().hit("tier.upload.repeated");
+            return new UploadRange(Math.max(first.baseOffset(), uploaded.startOffset()), first.endOffset(),
+                    first.sizeBytes());
+        }
+        return uploaded.endOffset() < localStart ? null : UploadRange.next(uploaded,
+                tier.local.closedSegments(uploaded.endOffset(), tier.log.lastStableOffset()),
+                tier.local::endsWithBatch);
+    }
+
+    private void begin(UploadRange range) {
+        SegmentName name = new SegmentName(range.baseOffset(), range.endOffset(),
+                Math.max(0, tier.log.leaderEpochs().epochOf(range.endOffset() - 1)), leaderEpoch,
+                tier.context.random.nextLong());
+        tier.count(TierMeter.COPY_REQUESTS, 1);
+        upload = new SegmentUpload(tier, name, range.expectedBytes(), steps.then(this::onUploaded, this::onFailed));
+        upload.start();
+    }
+
+    private void onUploaded(RemoteSegments uploaded) {
+        steps.succeeded();
+        tier.count(TierMeter.COPY_BYTES, uploaded.sizeBytes());
+        upload = null;
+        tier.context.uploads.release();
+        boolean replaces = !broken.isEmpty();
+        manifest.publish(uploaded);
+        if (replaces) {
+            onLeftovers.run();
+        }
+    }
+
+    private void onFailed(StoreError error) {
+        tier.context.env.probes().hit("tier.upload.failed");
+        tier.count(TierMeter.COPY_ERRORS, 1);
+        upload = null;
+        backOff(error);
+        tier.context.uploads.release();
+        onLeftovers.run();
+    }
+
+    private void backOff(StoreError error) {
+        isBackingOff = true;
+        steps.retry(error, () -> {
+            isBackingOff = false;
+            advance();
+        });
+    }
+
+    void stop() {
+        steps.stop();
+        tier.context.uploads.cancel(retry);
+        if (upload != null) {
+            upload.stop();
+            upload = null;
+            tier.context.uploads.release();
+        }
+    }
+}

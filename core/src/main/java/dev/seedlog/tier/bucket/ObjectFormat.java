@@ -1,0 +1,125 @@
+package dev.seedlog.tier.bucket;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.EpochEntry;
+import dev.seedlog.wire.WireFormatException;
+import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.WireWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.zip.CRC32C;
+import org.agrona.ExpandableArrayBuffer;
+
+/**
+ * The frame of manifests and indexes: four letters for the kind, the CRC32C of the rest, a 16-bit version, and the
+ * fields in the encoding of Kafka's flexible messages.
+ */
+enum ObjectFormat {
+    MANIFEST("SLMF", "manifest"), INDEX("SLIX", "index");
+
+    private static final short VERSION = 1;
+    private static final int CHECKSUM_AT = 4;
+    private static final int VERSION_AT = 8;
+
+    private final int magic;
+    private final String noun;
+
+    ObjectFormat(String letters, String noun) {
+        this.magic = ByteBuffer.wrap(letters.getBytes(StandardCharsets.US_ASCII)).getInt();
+        this.noun = noun;
+    }
+
+    byte[] encode(Consumer<WireWriter> fields) {
+        ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        WireWriter out = new WireWriter().wrap(buffer, 0);
+        out.writeInt32(magic);
+        out.writeInt32(0);
+        out.writeInt16(VERSION);
+        fields.accept(out);
+        byte[] bytes = Arrays.copyOf(buffer.byteArray(), out.sizeBytes());
+        ByteBuffer.wrap(bytes).putInt(CHECKSUM_AT, checksum(bytes, VERSION_AT));
+        return bytes;
+    }
+
+    /**
+     * Checks the frame, and reads the fields.
+     *
+     * @throws BadObjectException if the bytes are no such object of this version
+     */
+    <T> T decode(byte[] bytes, Function<WireReader, T> fields) {
+        try {
+            WireReader in = new WireReader().wrap(BufferSlice.of(bytes));
+            if (in.readInt32("kind") != magic) {
+                throw BadObjectException.damaged("it is no " + noun);
+            }
+            if (in.readInt32("checksum") != checksum(bytes, VERSION_AT)) {
+                throw BadObjectException.damaged("its checksum is wrong");
+            }
+            short version = in.readInt16("version");
+            if (version != VERSION) {
+                throw new BadObjectException("the " + noun + " has format " + version + ", and this release reads "
+                        + VERSION + "; use the release that has written it", true);
+            }
+            T decoded = fields.apply(in);
+            in.requireEnd(noun);
+            return decoded;
+        } catch (WireFormatException e) {
+            throw BadObjectException.damaged(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The checksum in the frame of an encoded object. */
+    static int checksumIn(byte[] encoded) {
+        return ByteBuffer.wrap(encoded).getInt(CHECKSUM_AT);
+    }
+
+    /** The CRC32C of the bytes from a position on. */
+    static int checksum(byte[] bytes, int from) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, from, bytes.length - from);
+        return (int) crc.getValue();
+    }
+
+    static <T> void writeList(WireWriter out, Collection<T> elements, Consumer<T> writeOne) {
+        out.writeCount(true, false, elements, "list");
+        elements.forEach(writeOne);
+    }
+
+    static <T> List<T> readList(WireReader in, Supplier<T> readOne) {
+        int count = in.readCount(true, false, 1, "list");
+        List<T> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            elements.add(readOne.get());
+        }
+        return Collections.unmodifiableList(elements);
+    }
+
+    static void writeText(WireWriter out, String text) {
+        out.writeString(true, false, text, "text");
+    }
+
+    static String readText(WireReader in) {
+        return requireNonNull(in.readString(true, false, "text"));
+    }
+
+    static void writeEpochs(WireWriter out, List<EpochEntry> epochs) {
+        writeList(out, epochs, entry -> {
+            out.writeInt32(entry.epoch());
+            out.writeInt64(entry.startOffset());
+        });
+    }
+
+    static List<EpochEntry> readEpochs(WireReader in) {
+        return readList(in, () -> new EpochEntry(in.readInt32("epoch"), in.readInt64("start offset")));
+    }
+}

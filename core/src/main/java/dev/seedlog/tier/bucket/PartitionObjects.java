@@ -1,0 +1,180 @@
+package dev.seedlog.tier.bucket;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.env.store.ObjectContent;
+import dev.seedlog.env.store.ObjectStore;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.MutableRecordBatch;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The objects of one partition. Each read checks what it gets, and fails with {@link StoreError.Kind#DAMAGED} rather
+ * than return other bytes than were written.
+ */
+public final class PartitionObjects {
+    /** The largest manifest or index that is read. Anything may have replaced the object. */
+    private static final int MAX_METADATA_BYTES = 256 * 1024 * 1024;
+
+    private final ObjectStore store;
+    private final String prefix;
+    private final Function<String, ObjectStore> origins;
+
+    /**
+     * Names the objects without reading them.
+     *
+     * @param prefix the partition's prefix in the store, see {@link BucketLayout#partitionPrefix}
+     * @param origins opens the URL of a partition from which segments were restored
+     */
+    public PartitionObjects(ObjectStore store, String prefix, Function<String, ObjectStore> origins) {
+        this.store = store;
+        this.prefix = prefix;
+        this.origins = origins;
+    }
+
+    public ObjectStore store() {
+        return store;
+    }
+
+    /** The key of one of the partition's objects; of none, its prefix. */
+    public String key(String file) {
+        return prefix + file;
+    }
+
+    /** The URL of the partition, without a trailing slash. */
+    public String url() {
+        return store.url() + "/" + prefix.substring(0, prefix.length() - 1);
+    }
+
+    /** The URL of a segment's object with this suffix. */
+    public String urlOf(RemoteSegment segment, String suffix) {
+        return (segment.isRestored() ? segment.origin() : url()) + "/" + segment.name() + suffix;
+    }
+
+    /** Reads a manifest without checking it, for a caller that needs its version even if it is damaged. */
+    public void readUnchecked(String file, StoreDone<ObjectContent> done) {
+        store.get(key(file), 0, MAX_METADATA_BYTES, done);
+    }
+
+    /** Reads {@link BucketLayout#MANIFEST} or {@link BucketLayout#RESTORED}. */
+    public void readManifest(String file, StoreDone<PartitionManifest> done) {
+        readUnchecked(file, checked(url() + "/" + file, this::decodeManifest, done));
+    }
+
+    /**
+     * Decodes a manifest of this partition.
+     *
+     * @throws BadObjectException if the bytes are anything else
+     */
+    public PartitionManifest decodeManifest(byte[] bytes) {
+        PartitionManifest manifest = PartitionManifest.decode(bytes);
+        String itsPrefix = BucketLayout.partitionPrefix(
+                new TopicPartition(manifest.topic().name(), manifest.partition()), manifest.topic().id());
+        if (!itsPrefix.equals(prefix)) {
+            throw BadObjectException.damaged("it is the manifest of " + itsPrefix);
+        }
+        return manifest;
+    }
+
+    /** Reads the index of a segment that a manifest lists. */
+    public void readIndex(RemoteSegment segment, StoreDone<SegmentIndex> done) {
+        get(segment, BucketLayout.INDEX_SUFFIX, 0, segment.indexBytes() + 1, bytes -> {
+            SegmentIndex index = SegmentIndex.decode(bytes);
+            if (ObjectFormat.checksumIn(bytes) != segment.indexChecksum()) {
+                throw BadObjectException.damaged("it is not the index that the manifest lists");
+            }
+            return index;
+        }, done);
+    }
+
+    /** Reads the index of a segment that no manifest is known to list, and returns what a manifest would say of it. */
+    public void describe(SegmentName name, StoreDone<RemoteSegments> done) {
+        String file = name + BucketLayout.INDEX_SUFFIX;
+        readUnchecked(file, checked(url() + "/" + file, bytes -> {
+            SegmentIndex index = SegmentIndex.decode(bytes);
+            if (!index.name().equals(name)) {
+                throw BadObjectException.damaged("it is the index of " + index.name());
+            }
+            return new RemoteSegments(index.logStartOffset(), List.of(index.toSegment(bytes)), index.epochs());
+        }, done));
+    }
+
+    /** Reads the batches of a chunk. Those of a restored segment get the leader epoch 0. */
+    public void readChunk(RemoteSegment segment, Chunk chunk, StoreDone<byte[]> done) {
+        get(segment, BucketLayout.LOG_SUFFIX, chunk.position(), chunk.sizeBytes(), bytes -> {
+            chunk.check(bytes);
+            if (segment.isRestored()) {
+                resetEpochs(new UnsafeBuffer(bytes));
+            }
+            return bytes;
+        }, done);
+    }
+
+    /** A client that has seen a later epoch than the partition's would reject all metadata as stale (KIP-320). */
+    private static void resetEpochs(UnsafeBuffer batches) {
+        MutableRecordBatch batch = new MutableRecordBatch();
+        BatchCursor cursor = new BatchCursor().wrap(batches, 0, batches.capacity());
+        while (cursor.next() == BatchCursor.Step.BATCH) {
+            batch.wrap(batches, cursor.batch().bufferOffset()).partitionLeaderEpoch(0);
+        }
+    }
+
+    /** Lists at least the objects of the segments that begin from one offset to before another one. */
+    public void list(long fromOffset, long toOffset, StoreDone<List<ListedObject>> done) {
+        String lastKey = key(SegmentName.before(toOffset));
+        Listing.range(store, prefix, fromOffset == 0 ? "" : key(SegmentName.before(fromOffset)),
+                key -> key.compareTo(lastKey) > 0, done);
+    }
+
+    /**
+     * Compares segments with a listing that began after their upload. Restored segments are not compared.
+     *
+     * @return the segments that have a missing object or one of another size, each with its error
+     */
+    public Map<RemoteSegment, StoreError> findBroken(List<RemoteSegment> segments, List<ListedObject> listing) {
+        Map<String, Long> sizes = new TreeMap<>();
+        listing.forEach(object -> sizes.put(object.key(), object.sizeBytes()));
+        Map<RemoteSegment, StoreError> broken = new LinkedHashMap<>();
+        for (RemoteSegment segment : segments) {
+            for (String suffix : List.of(BucketLayout.INDEX_SUFFIX, BucketLayout.LOG_SUFFIX)) {
+                long expected = suffix.equals(BucketLayout.LOG_SUFFIX) ? segment.sizeBytes() : segment.indexBytes();
+                Long found = sizes.get(key(segment.name() + suffix));
+                if (!segment.isRestored() && (found == null || found != expected)) {
+                    broken.put(segment, found == null
+                            ? new StoreError(StoreError.Kind.NOT_FOUND, urlOf(segment, suffix), "it is missing")
+                            : BadObjectException.damaged("it has " + found + " bytes instead of " + expected)
+                                    .at(urlOf(segment, suffix)));
+                }
+            }
+        }
+        return broken;
+    }
+
+    private <T> void get(RemoteSegment segment, String suffix, long position, int maxBytes, Function<byte[], T> check,
+            StoreDone<T> done) {
+        String file = segment.name() + suffix;
+        ObjectStore source = segment.isRestored() ? origins.apply(segment.origin()) : store;
+        source.get(segment.isRestored() ? file : key(file), position, maxBytes,
+                checked(urlOf(segment, suffix), check, done));
+    }
+
+    private static <T> StoreDone<ObjectContent> checked(String url, Function<byte[], T> check, StoreDone<T> done) {
+        return StoreDone.of(content -> {
+            T result;
+            try {
+                result = check.apply(content.bytes());
+            } catch (BadObjectException e) {
+                done.onFailure(e.at(url));
+                return;
+            }
+            done.onSuccess(result);
+        }, done::onFailure);
+    }
+}

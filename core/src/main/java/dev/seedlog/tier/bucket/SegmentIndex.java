@@ -1,0 +1,85 @@
+package dev.seedlog.tier.bucket;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.EpochEntry;
+import dev.seedlog.log.segment.AbortedTransaction;
+import java.util.List;
+
+/**
+ * The object that describes an uploaded segment. A lost manifest can be rebuilt from these.
+ *
+ * @param logStartOffset the start of the partition at the time of the upload
+ * @param chunks at least one, in order
+ * @param epochs the leader epochs of the records
+ * @param aborted all aborted transactions that have records in the segment, even if their markers are in a later one
+ * @param producers the content of the producer snapshot at the end of the segment; empty if there was none
+ */
+public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedMs, List<Chunk> chunks,
+        List<EpochEntry> epochs, List<AbortedTransaction> aborted, BufferSlice producers) {
+    /**
+     * Decodes an object.
+     *
+     * @throws BadObjectException if it is no index of this version
+     */
+    public static SegmentIndex decode(byte[] bytes) {
+        return ObjectFormat.INDEX.decode(bytes, in -> new SegmentIndex(SegmentName.read(in),
+                in.readInt64("log start offset"), in.readInt64("upload time"),
+                ObjectFormat.readList(in, () -> new Chunk(in.readInt64("position"), in.readInt32("size"),
+                        in.readInt64("end offset"), in.readInt64("timestamp"), in.readInt32("checksum"))),
+                ObjectFormat.readEpochs(in),
+                ObjectFormat.readList(in, () -> new AbortedTransaction(in.readInt64("producer id"),
+                        in.readInt64("first offset"), in.readInt64("last offset"), in.readInt64("stable offset"))),
+                requireNonNull(in.readBytes(true, false, "producers"))));
+    }
+
+    public byte[] encode() {
+        return ObjectFormat.INDEX.encode(out -> {
+            name.write(out);
+            out.writeInt64(logStartOffset);
+            out.writeInt64(uploadedMs);
+            ObjectFormat.writeList(out, chunks, chunk -> {
+                out.writeInt64(chunk.position());
+                out.writeInt32(chunk.sizeBytes());
+                out.writeInt64(chunk.endOffset());
+                out.writeInt64(chunk.maxTimestampMs());
+                out.writeInt32(chunk.checksum());
+            });
+            ObjectFormat.writeEpochs(out, epochs);
+            ObjectFormat.writeList(out, aborted, transaction -> {
+                out.writeInt64(transaction.producerId());
+                out.writeInt64(transaction.firstOffset());
+                out.writeInt64(transaction.lastOffset());
+                out.writeInt64(transaction.lastStableOffset());
+            });
+            out.writeBytes(true, false, producers, "producers");
+        });
+    }
+
+    /**
+     * The entry of a manifest for this segment.
+     *
+     * @param encoded this index as an object
+     */
+    public RemoteSegment toSegment(byte[] encoded) {
+        return new RemoteSegment(name, name.endOffset(), chunks.stream().mapToLong(Chunk::sizeBytes).sum(),
+                encoded.length, ObjectFormat.checksumIn(encoded),
+                chunks.stream().mapToLong(Chunk::maxTimestampMs).max().orElse(-1), uploadedMs, "");
+    }
+
+    /** The number of the first chunk that ends above an offset; the number of chunks if there is none. */
+    public int chunkOf(long offset) {
+        int number = 0;
+        while (number < chunks.size() && chunks.get(number).endOffset() <= offset) {
+            number++;
+        }
+        return number;
+    }
+
+    /** The aborted transactions with records from one offset to before another one. */
+    public List<AbortedTransaction> abortedBetween(long fromOffset, long toOffset) {
+        return aborted.stream().filter(each -> each.lastOffset() >= fromOffset && each.firstOffset() < toOffset)
+                .toList();
+    }
+}

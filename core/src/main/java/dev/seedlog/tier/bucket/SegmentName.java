@@ -1,0 +1,58 @@
+package dev.seedlog.tier.bucket;
+
+import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.WireWriter;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The name of an uploaded segment: {@code BASE-END-LASTEPOCH-LEADEREPOCH-ATTEMPT}. The base offset has 20 digits, so a
+ * listing is in the order of the log. No name is used twice.
+ *
+ * @param endOffset the offset after its last record
+ * @param lastEpoch the leader epoch of that record. A log with the same epoch there has the same records
+ * @param leaderEpoch the epoch of the leader that has uploaded it
+ * @param attempt a random number
+ */
+public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int leaderEpoch, long attempt) {
+    private static final Pattern FILE =
+            Pattern.compile("00\\d{18}-(\\d{1,18})-(\\d{1,9})-(\\d{1,9})-([0-9a-f]{16})\\.(?:log|index)");
+    private static final int BASE_DIGITS = 20;
+
+    /** The segment to which a key belongs; null if it is of another kind. */
+    public static @Nullable SegmentName ofKey(String key) {
+        String file = key.substring(key.lastIndexOf('/') + 1);
+        Matcher parts = FILE.matcher(file);
+        return !parts.matches() ? null
+                : new SegmentName(Long.parseLong(file.substring(0, BASE_DIGITS)), Long.parseLong(parts.group(1)),
+                        Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)),
+                        HexFormat.fromHexDigitsToLong(parts.group(4)));
+    }
+
+    /** A text that sorts before the names with this base offset, and after those with a lower one. */
+    static String before(long baseOffset) {
+        return String.format(Locale.ROOT, "%020d", baseOffset);
+    }
+
+    static SegmentName read(WireReader in) {
+        return new SegmentName(in.readInt64("base offset"), in.readInt64("end offset"), in.readInt32("last epoch"),
+                in.readInt32("leader epoch"), in.readInt64("attempt"));
+    }
+
+    void write(WireWriter out) {
+        out.writeInt64(baseOffset);
+        out.writeInt64(endOffset);
+        out.writeInt32(lastEpoch);
+        out.writeInt32(leaderEpoch);
+        out.writeInt64(attempt);
+    }
+
+    @Override
+    public String toString() {
+        return before(baseOffset) + "-" + endOffset + "-" + lastEpoch + "-" + leaderEpoch + "-"
+                + HexFormat.of().toHexDigits(attempt);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.seedlog.tier.bucket;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.WireWriter;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The facts with which a topic can be created again.
+ *
+ * @param configs the topic's own settings, and its effective retention
+ */
+public record TopicDescription(String name, Uuid id, int partitionCount, SortedMap<String, String> configs) {
+    static TopicDescription read(WireReader in) {
+        TopicDescription topic = new TopicDescription(ObjectFormat.readText(in), in.readUuid("topic id"),
+                in.readInt32("partitions"), new TreeMap<>());
+        ObjectFormat.readList(in, () -> topic.configs.put(ObjectFormat.readText(in), ObjectFormat.readText(in)));
+        return topic;
+    }
+
+    void write(WireWriter out) {
+        ObjectFormat.writeText(out, name);
+        out.writeUuid(id, "topic id");
+        out.writeInt32(partitionCount);
+        ObjectFormat.writeList(out, configs.entrySet(), config -> {
+            ObjectFormat.writeText(out, config.getKey());
+            ObjectFormat.writeText(out, config.getValue());
+        });
+    }
+}

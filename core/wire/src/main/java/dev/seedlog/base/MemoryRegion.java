@@ -1,0 +1,36 @@
+package dev.seedlog.base;
+
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Record batches in memory, in the place of a file region. A message refers to them without a copy.
+ *
+ * @param bytes bytes that never change
+ */
+public record MemoryRegion(BufferSlice bytes) implements FileRegion {
+    @Override
+    public int sizeBytes() {
+        return bytes.lengthBytes();
+    }
+
+    @Override
+    public boolean valid() {
+        return true;
+    }
+
+    @Override
+    public int read(int from, MutableDirectBuffer target, int offset, int length) {
+        target.putBytes(offset, bytes.buffer(), bytes.offset() + from, length);
+        return length;
+    }
+
+    @Override
+    public void retain() {
+        // The garbage collector counts the references.
+    }
+
+    @Override
+    public void release() {
+        // See retain.
+    }
+}
