@@ -13,7 +13,6 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.TopicImage;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One decision on a consumer group. It adds subscriptions and assignors to the steps that all modern groups share. */
@@ -26,7 +25,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     /** Begins a decision on a group that no other object refers to. */
     ConsumerDraft(GroupContext context, ConsumerGroupConfig config, ConsumerGroup copy,
             DecisionBuilder<GroupRecord> decision) {
-        super(context, config, copy, decision);
+        super(context, config, copy, decision, (groupId, later) -> of(context, config, groupId, later));
         this.context = context;
         this.config = config;
         this.group = copy;
@@ -55,8 +54,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
         }
         ConsumerMetadata metadata = group.share(sent);
         if (member == null) {
-            raiseEpoch("member " + memberId + " joined");
-            return put(ModernMember.of(memberId, metadata));
+            return add(memberId, metadata);
         }
         Assignor before = config.assignorOf(group);
         ModernMember<Uuid, ConsumerMetadata> updated = put(member.withMetadata(metadata));
@@ -106,7 +104,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
      * subscribes to (KAFKA-19431).
      *
      * @param hasNewSubscription whether this decision has changed the member's subscription
-     * @param claimed the partitions that the member says it owns; null if it does not say
+     * @param claimed the partitions that the member reports as owned; null if it omits them
      */
     ModernMember<Uuid, ConsumerMetadata> reconcile(String memberId, boolean hasNewSubscription, int requestEpoch,
             @Nullable Assignment<Uuid> claimed) {
@@ -128,17 +126,6 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     public void finish() {
         super.finish();
         Downgrade.scheduleIfAllowed(context, config, group, decision());
-    }
-
-    @Override
-    protected Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<Uuid, ConsumerMetadata>> reopener() {
-        return reopener(context, config, group.id());
-    }
-
-    private static Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<Uuid, ConsumerMetadata>> reopener(
-            GroupContext context, ConsumerGroupConfig config, String groupId) {
-        return later -> context.groups().find(groupId) instanceof ConsumerGroup ? of(context, config, groupId, later)
-                : null;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.seedlog.group.modern.ModernGroup;
 import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,11 @@ final class ConsumerGroup extends ModernGroup<Uuid, ConsumerMetadata> {
         return summary == null ? 0 : summary.partitions;
     }
 
+    @Override
+    protected Uuid assignmentKey(OffsetCommitRequestTopic topic) {
+        return topic.topicId();
+    }
+
     /** The number of members that prefer an assignor. */
     int votesFor(String assignor) {
         return assignors.count(assignor);
@@ -121,7 +127,7 @@ final class ConsumerGroup extends ModernGroup<Uuid, ConsumerMetadata> {
         return !isEmpty() && classicMembers == size();
     }
 
-    /** The first of some protocols that all classic members support. */
+    /** The first of these protocols that all classic members support; null if there is none. */
     @Nullable String commonProtocol(List<Protocol> protocols) {
         return protocols.stream().map(Protocol::name).filter(name -> classicProtocols.count(name) == classicMembers)
                 .findFirst().orElse(null);

@@ -6,10 +6,9 @@ import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.Groups;
 import dev.seedlog.group.classic.ClassicApis;
 import dev.seedlog.group.classic.JoinCommand;
-import dev.seedlog.group.modern.OffsetPermission;
+import dev.seedlog.group.modern.ModernGroups;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
@@ -22,15 +21,13 @@ import dev.seedlog.wire.message.HeartbeatRequest;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.LeaveGroupRequest;
 import dev.seedlog.wire.message.LeaveGroupResponse;
-import dev.seedlog.wire.message.OffsetCommitRequest;
-import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** The groups of a coordinator that use the consumer protocol (KIP-848), also for their classic members. */
-public final class ConsumerGroups implements Groups, ClassicApis {
+public final class ConsumerGroups extends ModernGroups implements ClassicApis {
 
     public static final String TYPE_NAME = ConsumerGroup.TYPE_NAME;
 
@@ -128,22 +125,7 @@ public final class ConsumerGroups implements Groups, ClassicApis {
     }
 
     @Override
-    public void requireCommitPermission(OffsetCommitRequest request, short version,
-            DecisionBuilder<GroupRecord> decision) {
-        OffsetPermission.requireCommit(require(request.groupId()), request, version, topic -> topic.topicId());
-    }
-
-    @Override
-    public void requireTransactionalCommitPermission(OffsetCommitRequest request) {
-        OffsetPermission.requireTransactionalCommit(require(request.groupId()), request, topic -> topic.topicId());
-    }
-
-    @Override
-    public void requireFetchPermission(OffsetFetchRequest.OffsetFetchRequestGroup request) {
-        OffsetPermission.requireFetch(require(request.groupId()), request);
-    }
-
-    private ConsumerGroup require(String groupId) {
+    protected ConsumerGroup require(String groupId) {
         return ConsumerGroup.require(context.groups(), groupId);
     }
 

@@ -4,8 +4,10 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.LoggedEvent;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.RebalanceReasons;
 import dev.seedlog.group.TopicTracker;
 import dev.seedlog.machine.DecisionBuilder;
@@ -15,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,20 +38,25 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
     private final ModernGroupConfig config;
     private final ModernGroup<K, M> group;
     private final DecisionBuilder<GroupRecord> decision;
+    private final Reopener<K, M> reopener;
     private final List<GroupRecord> records = new ArrayList<>();
     private boolean hasNewEpoch;
 
-    /** Begins a decision on a copy of a group. */
+    /** Begins a later decision on a stored group of the same type, for a timer. */
+    @FunctionalInterface
+    protected interface Reopener<K extends Comparable<K>, M extends MemberMetadata> {
+        GroupDraft<K, M> reopen(String groupId, DecisionBuilder<GroupRecord> decision);
+    }
+
+    /** Begins a decision on a copy of a group. The reopener must not refer to that copy. */
     protected GroupDraft(GroupContext context, ModernGroupConfig config, ModernGroup<K, M> copy,
-            DecisionBuilder<GroupRecord> decision) {
+            DecisionBuilder<GroupRecord> decision, Reopener<K, M> reopener) {
         this.context = context;
         this.config = config;
         this.group = copy;
         this.decision = decision;
+        this.reopener = reopener;
     }
-
-    /** Returns a function that begins a later decision on this group, or gives null if it no longer exists. */
-    protected abstract Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<K, M>> reopener();
 
     /** The {@link TopicTracker#hash} of the topics that the group needs now. */
     protected abstract long currentMetadataHash();
@@ -72,6 +79,12 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
 
     protected void append(GroupRecord record) {
         records.add(record);
+    }
+
+    /** Adds a member that has joined, which raises the epoch. */
+    protected ModernMember<K, M> add(String memberId, M metadata) {
+        raiseEpoch("member " + memberId + " joined");
+        return put(ModernMember.of(memberId, metadata));
     }
 
     /** Adds or changes a member, with a record for each part that differs. */
@@ -124,7 +137,7 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
         return known;
     }
 
-    /** Handles a heartbeat with a negative epoch: the member leaves, for good or until its next process joins. */
+    /** Handles a heartbeat with a negative epoch: the member leaves, permanently or until its next process joins. */
     public void leave(String memberId, @Nullable String instanceId, int epoch) {
         ModernMember<K, M> member = group.requireMember(memberId, instanceId);
         if (epoch == CurrentAssignment.AWAY_EPOCH) {
@@ -214,7 +227,7 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
      * Moves a member one step towards a target.
      *
      * @param requestEpoch the epoch that the member has until it gets the response
-     * @param claimed the partitions that the member says it owns; null if it does not say
+     * @param claimed the partitions that the member reports as owned; null if it omits them
      */
     public ModernMember<K, M> reconcile(ModernMember<K, M> member, Assignment<K> target, int requestEpoch,
             @Nullable Assignment<K> claimed) {
@@ -284,18 +297,26 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
 
     private void start(MemberTimer timer, int timeoutMs) {
         long deadlineNanos = decision.at().nowNanos() + Nanos.ofMillis(Math.max(1, timeoutMs));
-        // The timer must not refer to this draft, which would keep its old copy of the group in the heap.
-        var reopener = reopener();
         decision.change(() -> context.timers().start(timer, deadlineNanos,
-                expired -> expire(reopener.apply(expired), timer)));
+                expiry(context.groups(), group.typeName(), reopener, timer)));
     }
 
-    private static <K extends Comparable<K>, M extends MemberMetadata> void expire(@Nullable GroupDraft<K, M> draft,
-            MemberTimer timer) {
-        ModernMember<K, M> member = draft == null ? null : draft.group.member(timer.memberId());
-        if (draft != null && member != null) {
-            draft.remove(member, timer.reason());
-            draft.finish();
+    /** Static, because a timer that refers to a draft would keep the old copy of its group in the heap. */
+    private static <K extends Comparable<K>, M extends MemberMetadata> Consumer<DecisionBuilder<GroupRecord>> expiry(
+            GroupStore groups, String typeName, Reopener<K, M> reopener, MemberTimer timer) {
+        return decision -> {
+            Group stored = groups.find(timer.groupId());
+            if (stored != null && stored.typeName().equals(typeName)) {
+                reopener.reopen(timer.groupId(), decision).expire(timer);
+            }
+        };
+    }
+
+    private void expire(MemberTimer timer) {
+        ModernMember<K, M> member = group.member(timer.memberId());
+        if (member != null) {
+            remove(member, timer.reason());
+            finish();
         }
     }
 

@@ -8,6 +8,7 @@ import dev.seedlog.group.TopicTracker;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -72,6 +73,9 @@ public abstract class ModernGroup<K extends Comparable<K>, M extends MemberMetad
      * so that the request which subscribes to them is rejected, and not a later heartbeat of another member.
      */
     protected abstract long expectedPartitions();
+
+    /** The key of a committed topic in assignments; null if the group does not read it. */
+    protected abstract @Nullable K assignmentKey(OffsetCommitRequestTopic topic);
 
     /** Metadata equal to this, with the objects that other members already have in place of its own. */
     public M share(M metadata) {

@@ -4,24 +4,18 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetFetchRequest;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Validates the member and its epoch in the requests for the offsets of a {@link ModernGroup}. */
-public final class OffsetPermission {
+final class OffsetPermission {
 
     private static final short FIRST_VERSION_WITH_MEMBER_EPOCH = 9;
 
     private OffsetPermission() {
     }
 
-    /**
-     * Allows a commit of a member, and of any client while the group is empty.
-     *
-     * @param keyOf returns the key of a topic in assignments, or null
-     */
-    public static <K extends Comparable<K>> void requireCommit(ModernGroup<K, ?> group, OffsetCommitRequest request,
-            short version, Function<OffsetCommitRequest.OffsetCommitRequestTopic, @Nullable K> keyOf) {
+    /** Allows a commit of a member, and of any client while the group is empty. */
+    static <K extends Comparable<K>> void requireCommit(ModernGroup<K, ?> group, OffsetCommitRequest request,
+            short version) {
         if (request.generationIdOrMemberEpoch() < 0 && group.isEmpty()) {
             return;
         }
@@ -29,23 +23,23 @@ public final class OffsetPermission {
         if (version < FIRST_VERSION_WITH_MEMBER_EPOCH && !member.metadata().isClassic()) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION, null);
         }
-        requireEpoch(member, request, keyOf, staleError(member));
+        requireEpoch(group, member, request, staleError(member));
     }
 
     /**
      * Like {@link #requireCommit}, for a transaction. Producers know only ILLEGAL_GENERATION, and may name no member.
      */
-    public static <K extends Comparable<K>> void requireTransactionalCommit(ModernGroup<K, ?> group,
-            OffsetCommitRequest request, Function<OffsetCommitRequest.OffsetCommitRequestTopic, @Nullable K> keyOf) {
+    static <K extends Comparable<K>> void requireTransactionalCommit(ModernGroup<K, ?> group,
+            OffsetCommitRequest request) {
         boolean isAnonymous = request.generationIdOrMemberEpoch() < 0
                 && (group.isEmpty() || request.memberId().isEmpty() && request.groupInstanceId() == null);
         if (!isAnonymous) {
-            requireEpoch(group.requireMember(request.memberId(), null), request, keyOf, ErrorCode.ILLEGAL_GENERATION);
+            requireEpoch(group, group.requireMember(request.memberId(), null), request, ErrorCode.ILLEGAL_GENERATION);
         }
     }
 
     /** Allows an OffsetFetch that names no member, or a member with its current epoch. */
-    public static void requireFetch(ModernGroup<?, ?> group, OffsetFetchRequest.OffsetFetchRequestGroup request) {
+    static void requireFetch(ModernGroup<?, ?> group, OffsetFetchRequest.OffsetFetchRequestGroup request) {
         if (request.memberEpoch() < 0 && (request.memberId() == null || request.memberId().isEmpty())) {
             return;
         }
@@ -55,10 +49,10 @@ public final class OffsetPermission {
         }
     }
 
-    private static <K extends Comparable<K>> void requireEpoch(ModernMember<K, ?> member, OffsetCommitRequest request,
-            Function<OffsetCommitRequest.OffsetCommitRequestTopic, @Nullable K> keyOf, ErrorCode error) {
+    private static <K extends Comparable<K>> void requireEpoch(ModernGroup<K, ?> group, ModernMember<K, ?> member,
+            OffsetCommitRequest request, ErrorCode error) {
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
-            K key = keyOf.apply(topic);
+            K key = group.assignmentKey(topic);
             for (OffsetCommitRequest.OffsetCommitRequestPartition partition : topic.partitions()) {
                 if (!member.current().acceptsCommit(request.generationIdOrMemberEpoch(), key,
                         partition.partitionIndex())) {

@@ -14,7 +14,6 @@ import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One decision on a streams group. It adds the topology and the assignor to the steps that all modern groups share. */
@@ -26,7 +25,7 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
 
     private StreamsDraft(GroupContext context, StreamsGroupConfig config, StreamsGroup copy,
             DecisionBuilder<GroupRecord> decision) {
-        super(context, config, copy, decision);
+        super(context, config, copy, decision, (groupId, later) -> of(context, config, groupId, later));
         this.context = context;
         this.config = config;
         this.group = copy;
@@ -74,7 +73,7 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
     }
 
     /**
-     * Takes the topology of a member that is about to join. The first member of an empty group decides it, and starts
+     * Records the topology of a member that is about to join. The first member of an empty group decides it, and starts
      * the initial delay. A later member may have a topology of an older epoch.
      *
      * @throws RejectedException with INVALID_REQUEST if the other members have another topology
@@ -96,8 +95,7 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
     /** Sets the metadata of a member, which is null if it is new. A change of the assignor's input raises the epoch. */
     void update(@Nullable ModernMember<TaskKey, StreamsMetadata> member, String memberId, StreamsMetadata metadata) {
         if (member == null) {
-            raiseEpoch("member " + memberId + " joined");
-            put(ModernMember.of(memberId, metadata));
+            add(memberId, metadata);
         } else if (!metadata.equals(member.metadata())) {
             if (!metadata.processId().equals(member.metadata().processId())) {
                 raiseEpoch("member " + memberId + " changed its process");
@@ -132,17 +130,6 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
         ModernMember<TaskKey, StreamsMetadata> member = requireNonNull(group.member(memberId));
         return member.current().isReconciledTo(group.targetEpoch().epoch()) ? member
                 : reconcile(member, member.target(), requestEpoch, claimed);
-    }
-
-    @Override
-    protected Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<TaskKey, StreamsMetadata>> reopener() {
-        return reopener(context, config, group.id());
-    }
-
-    private static Function<DecisionBuilder<GroupRecord>, @Nullable GroupDraft<TaskKey, StreamsMetadata>> reopener(
-            GroupContext context, StreamsGroupConfig config, String groupId) {
-        return later -> context.groups().find(groupId) instanceof StreamsGroup ? of(context, config, groupId, later)
-                : null;
     }
 
     @Override

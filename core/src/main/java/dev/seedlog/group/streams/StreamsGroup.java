@@ -13,6 +13,7 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.StreamsGroupMemberMetadataValue;
+import dev.seedlog.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +165,7 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
 
     /**
      * The EndpointInformationEpoch, which clients only send back. It is a hash of the endpoints and their tasks, and
-     * not a counter, so that it also tells a change across a failover.
+     * not a counter, so that clients also detect a change across a failover.
      */
     int endpointsEpoch() {
         return endpointsHash == 0 ? 0 : (endpointsHash + Long.hashCode(metadataHash())) >>> 1;
@@ -254,8 +255,13 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
         return topic -> !isEmpty() && activeTasksOf(topic) != null;
     }
 
+    @Override
+    protected @Nullable TaskKey assignmentKey(OffsetCommitRequestTopic topic) {
+        return activeTasksOf(topic.name());
+    }
+
     /** The active tasks that read a topic. */
-    @Nullable TaskKey activeTasksOf(String topic) {
+    private @Nullable TaskKey activeTasksOf(String topic) {
         String reader = topology == null ? null : topology.readerOf(topic);
         return reader == null ? null : new TaskKey(TaskKey.Role.ACTIVE, reader);
     }

@@ -4,20 +4,17 @@ import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.Group;
 import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
-import dev.seedlog.group.Groups;
-import dev.seedlog.group.modern.OffsetPermission;
+import dev.seedlog.group.modern.ModernGroups;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
-import dev.seedlog.wire.message.OffsetCommitRequest;
-import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.List;
 
 /** The groups of a coordinator that use the protocol of Kafka Streams (KIP-1071). */
-public final class StreamsGroups implements Groups {
+public final class StreamsGroups extends ModernGroups {
 
     public static final String TYPE_NAME = StreamsGroup.TYPE_NAME;
 
@@ -73,24 +70,7 @@ public final class StreamsGroups implements Groups {
     }
 
     @Override
-    public void requireCommitPermission(OffsetCommitRequest request, short version,
-            DecisionBuilder<GroupRecord> decision) {
-        StreamsGroup group = require(request.groupId());
-        OffsetPermission.requireCommit(group, request, version, topic -> group.activeTasksOf(topic.name()));
-    }
-
-    @Override
-    public void requireTransactionalCommitPermission(OffsetCommitRequest request) {
-        StreamsGroup group = require(request.groupId());
-        OffsetPermission.requireTransactionalCommit(group, request, topic -> group.activeTasksOf(topic.name()));
-    }
-
-    @Override
-    public void requireFetchPermission(OffsetFetchRequest.OffsetFetchRequestGroup request) {
-        OffsetPermission.requireFetch(require(request.groupId()), request);
-    }
-
-    private StreamsGroup require(String groupId) {
+    protected StreamsGroup require(String groupId) {
         return StreamsGroup.require(context.groups(), groupId);
     }
 }
