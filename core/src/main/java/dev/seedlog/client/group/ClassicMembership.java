@@ -21,6 +21,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +39,9 @@ final class ClassicMembership extends GroupMembership {
     private final long backoffNanos;
     private @Nullable String protocolName;
     private long round;
-    private boolean prepared;
+    private boolean isPrepared;
     private boolean isHeartbeatInFlight;
-    private boolean rejoin;
+    private boolean needsRejoin;
 
     ClassicMembership(ShardEnv env, ClusterClient cluster, GroupSettings settings, Owner owner) {
         super(env, cluster, settings.groupId(), owner);
@@ -55,9 +57,9 @@ final class ClassicMembership extends GroupMembership {
     void advance() {
         if (leader.outdated()) {
             leader.end();
-            rejoin = true;
+            needsRejoin = true;
         }
-        if (state() == MemberState.STABLE && rejoin) {
+        if (state() == MemberState.STABLE && needsRejoin) {
             become(MemberState.UNJOINED);
         }
         if (retry.armed() || state() != MemberState.UNJOINED && state() != MemberState.PREPARING) {
@@ -67,11 +69,11 @@ final class ClassicMembership extends GroupMembership {
             return;
         }
         if (state() == MemberState.UNJOINED) {
-            prepared = false;
+            isPrepared = false;
             become(MemberState.PREPARING);
             leader.end();
             owner().autoCommit(this::prepare);
-        } else if (prepared) {
+        } else if (isPrepared) {
             join();
         }
     }
@@ -84,7 +86,7 @@ final class ClassicMembership extends GroupMembership {
     @Override
     void onCommitRejected(GroupGeneration sentIn, ErrorCode error) {
         if (error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.ILLEGAL_GENERATION) {
-            fenced(sentIn, error);
+            onFenced(sentIn, error);
         } else if (error == ErrorCode.REBALANCE_IN_PROGRESS && generation().equals(sentIn)) {
             rejoin();
         }
@@ -114,20 +116,20 @@ final class ClassicMembership extends GroupMembership {
             if (!settings.protocol().cooperative()) {
                 owner().revoke(owner().owned());
             }
-            prepared = true;
+            isPrepared = true;
             advance();
         }
     }
 
     /** Joins again, because a rebalance is in progress or the subscription or the owned partitions changed. */
     private void rejoin() {
-        rejoin = true;
+        needsRejoin = true;
         advance();
     }
 
-    /** Handles an error for a member that is not in generation {@code in}. */
-    private void fenced(GroupGeneration in, ErrorCode error) {
-        if (generation().equals(in) && !isClosing()) {
+    /** Handles an error for a member that is not in generation {@code sentIn}. */
+    private void onFenced(GroupGeneration sentIn, ErrorCode error) {
+        if (generation().equals(sentIn) && !isClosing()) {
             setGeneration(error == ErrorCode.UNKNOWN_MEMBER_ID ? GroupGeneration.NONE : generation().left());
             round++;
             heartbeat.stop();
@@ -146,20 +148,21 @@ final class ClassicMembership extends GroupMembership {
 
     private void join() {
         ClientChannel channel = requireNonNull(coordinator());
-        rejoin = false;
+        needsRejoin = false;
         round++;
         become(MemberState.JOINING);
         heartbeat.stop();
         ConsumerProtocol.Subscription subscription = new ConsumerProtocol.Subscription(
                 new TreeSet<>(owner().subscription().names()), owner().owned(), owner().ownedIn().id());
         boolean sent = channel.send(Api.JOIN_GROUP, requests.join(generation(), subscription),
-                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new JoinReceiver(round));
+                Nanos.ofMillis(settings.rebalanceTimeoutMs()),
+                new RoundReceiver<>(JoinGroupResponse::read, this::onJoinResponse));
         if (!sent) {
             retryLater();
         }
     }
 
-    private void joined(JoinGroupResponse response) {
+    private void onJoinResponse(JoinGroupResponse response) {
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
@@ -173,7 +176,7 @@ final class ClassicMembership extends GroupMembership {
                 become(MemberState.UNJOINED);
                 advance();
             }
-            default -> failed(error);
+            default -> onRoundError(error);
         }
     }
 
@@ -188,16 +191,17 @@ final class ClassicMembership extends GroupMembership {
         ClientChannel channel = coordinator();
         boolean sent = channel != null && channel.send(Api.SYNC_GROUP,
                 requests.sync(generation(), protocolName, assignments, channel.version(Api.SYNC_GROUP)),
-                Nanos.ofMillis(settings.rebalanceTimeoutMs()), new SyncReceiver(round));
+                Nanos.ofMillis(settings.rebalanceTimeoutMs()),
+                new RoundReceiver<>(SyncGroupResponse::read, this::onSyncResponse));
         if (!sent) {
             retryLater();
         }
     }
 
-    private void synced(SyncGroupResponse response) {
+    private void onSyncResponse(SyncGroupResponse response) {
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
-            failed(error);
+            onRoundError(error);
             return;
         }
         SortedSet<TopicPartition> assigned = ConsumerProtocol.assignment(response.assignment());
@@ -209,14 +213,14 @@ final class ClassicMembership extends GroupMembership {
         assigned.removeAll(owner().owned());
         owner().assign(assigned);
         // Revoked partitions are assigned to others in the next generation.
-        rejoin |= !revoked.isEmpty();
+        needsRejoin |= !revoked.isEmpty();
         advance();
     }
 
     /** Handles an error of JoinGroup or SyncGroup. */
-    private void failed(ErrorCode error) {
+    private void onRoundError(ErrorCode error) {
         switch (error) {
-            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> fenced(generation(), error);
+            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> onFenced(generation(), error);
             case REBALANCE_IN_PROGRESS -> {
                 round++;
                 become(MemberState.UNJOINED);
@@ -237,9 +241,9 @@ final class ClassicMembership extends GroupMembership {
     }
 
     private void sendHeartbeat() {
-        boolean due = generation().known() && (state() == MemberState.STABLE || state() == MemberState.UNJOINED
+        boolean isDue = generation().known() && (state() == MemberState.STABLE || state() == MemberState.UNJOINED
                 || state() == MemberState.PREPARING);
-        if (!due) {
+        if (!isDue) {
             return;
         }
         heartbeat.startIn(Nanos.ofMillis(settings.heartbeatIntervalMs()));
@@ -250,67 +254,45 @@ final class ClassicMembership extends GroupMembership {
         }
     }
 
-    private void onHeartbeatResponse(GroupGeneration in, ErrorCode error) {
+    private void onHeartbeatResponse(GroupGeneration sentIn, ErrorCode error) {
         switch (error) {
             case NONE -> {
                 // The next heartbeat is due after a whole interval.
             }
             case REBALANCE_IN_PROGRESS -> {
-                if (generation().equals(in)) {
+                if (generation().equals(sentIn)) {
                     rejoin();
                 }
             }
-            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> fenced(in, error);
+            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> onFenced(sentIn, error);
             case FENCED_INSTANCE_ID, GROUP_AUTHORIZATION_FAILED -> stop(error);
             default -> forgetCoordinator();
         }
     }
 
-    /** Handles the JoinGroup response. */
-    private final class JoinReceiver implements ResponseHandler {
-        private final long askedIn;
+    /** Handles the response to a JoinGroup or SyncGroup of the current round, unless a later round has begun. */
+    private final class RoundReceiver<R> implements ResponseHandler {
+        private final long sentInRound = round;
+        private final BiFunction<WireReader, Short, R> reader;
+        private final Consumer<R> handler;
 
-        private JoinReceiver(long askedIn) {
-            this.askedIn = askedIn;
+        private RoundReceiver(BiFunction<WireReader, Short, R> reader, Consumer<R> handler) {
+            this.reader = reader;
+            this.handler = handler;
         }
 
         @Override
         public void onResponse(WireReader body, short version) {
-            JoinGroupResponse response = JoinGroupResponse.read(body, version);
-            if (askedIn == round) {
-                joined(response);
+            R response = reader.apply(body, version);
+            if (sentInRound == round) {
+                handler.accept(response);
             }
         }
 
         @Override
         public void onLost(CloseReason why) {
             forgetCoordinator();
-            if (askedIn == round) {
-                retryLater();
-            }
-        }
-    }
-
-    /** Handles the SyncGroup response. */
-    private final class SyncReceiver implements ResponseHandler {
-        private final long askedIn;
-
-        private SyncReceiver(long askedIn) {
-            this.askedIn = askedIn;
-        }
-
-        @Override
-        public void onResponse(WireReader body, short version) {
-            SyncGroupResponse response = SyncGroupResponse.read(body, version);
-            if (askedIn == round) {
-                synced(response);
-            }
-        }
-
-        @Override
-        public void onLost(CloseReason why) {
-            forgetCoordinator();
-            if (askedIn == round) {
+            if (sentInRound == round) {
                 retryLater();
             }
         }
