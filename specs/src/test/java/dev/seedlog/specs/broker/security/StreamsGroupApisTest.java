@@ -46,7 +46,9 @@ class StreamsGroupApisTest extends SingleNodeTest {
         createTopic("orders", 2);
         client.call(Api.FIND_COORDINATOR, 1, FindCoordinatorRequest.builder().key("a").build(),
                 FindCoordinatorResponse::read);
-        cluster.runFor(Duration.ofSeconds(1));
+        cluster.awaitUntil("the coordinators have loaded", () -> client.call(Api.STREAMS_GROUP_DESCRIBE, 0,
+                StreamsGroupDescribeRequest.builder().groupIds(GROUPS).build(), StreamsGroupDescribeResponse::read)
+                .groups().stream().allMatch(group -> group.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code()));
     }
 
     private StreamsGroupHeartbeatResponse join(String group, String cleanupPolicy) {
