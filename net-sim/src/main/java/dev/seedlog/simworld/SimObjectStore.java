@@ -138,6 +138,11 @@ public final class SimObjectStore {
         return uploads.size();
     }
 
+    /** The URLs of the {@linkplain #unfinishedUploads() unfinished uploads} that begin with a prefix. */
+    public List<String> unfinishedUploads(String prefix) {
+        return uploads.stream().map(upload -> upload.url).filter(url -> url.startsWith(prefix)).toList();
+    }
+
     /** The number of requests that are in flight and can still change the store, including those that timed out. */
     public int pendingWrites() {
         return pendingWrites;

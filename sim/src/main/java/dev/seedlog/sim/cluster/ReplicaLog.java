@@ -12,8 +12,10 @@ import dev.seedlog.record.RecordReader;
 import dev.seedlog.simworld.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -109,15 +111,35 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
      * @return the offset after the last batch
      */
     public static long forEachRecord(SimDisk disk, String directory, long offset, Consumer<RecordReader> action) {
+        return forEachRecord(directory, batches -> forEachBatch(disk, directory, offset, batches), action);
+    }
+
+    /** Reads the batches of an uploaded segment, up to the first one that is damaged. */
+    public static ReplicaLog of(byte[] segment) {
+        TreeMap<Long, Entry> records = new TreeMap<>();
+        long end = forEachRecord("an uploaded segment", batches -> forEachBatch(segment, 0, 0, batches),
+                record -> records.put(record.offset(), Entry.of(record)));
+        return new ReplicaLog(records.isEmpty() ? end : records.firstKey(), end, records);
+    }
+
+    /** The size of a log's batches, from the one that contains {@code offset}. */
+    public static long sizeFrom(SimDisk disk, String directory, long offset) {
+        LongSummaryStatistics sizes = new LongSummaryStatistics();
+        forEachBatch(disk, directory, offset, batch -> sizes.accept(batch.sizeBytes()));
+        return sizes.getSum();
+    }
+
+    private static long forEachRecord(String source, ToLongFunction<Consumer<RecordBatch>> forEachBatch,
+            Consumer<RecordReader> action) {
         try (Codecs codecs = new Codecs(CodecInstances.pureJava())) {
             RecordReader reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
-            return forEachBatch(disk, directory, offset, batch -> {
+            return forEachBatch.applyAsLong(batch -> {
                 for (reader.wrap(batch); reader.next();) {
                     action.accept(reader);
                 }
             });
         } catch (BadBatchException e) {
-            throw new IllegalStateException("a batch of " + directory + " cannot be read", e);
+            throw new IllegalStateException("a batch of " + source + " cannot be read", e);
         }
     }
 
@@ -127,13 +149,18 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
         for (int i = 0; i < segments.size(); i++) {
             end = Math.max(end, LogFileNames.offsetOf(segments.get(i)));
             if (i + 1 == segments.size() || LogFileNames.offsetOf(segments.get(i + 1)) > offset) {
-                BatchCursor cursor = batches(disk.soundContent(directory + "/" + segments.get(i)));
-                while (isNext(cursor, end)) {
-                    end = cursor.batch().nextOffset();
-                    if (end > offset) {
-                        action.accept(cursor.batch());
-                    }
-                }
+                end = forEachBatch(disk.soundContent(directory + "/" + segments.get(i)), end, offset, action);
+            }
+        }
+        return end;
+    }
+
+    private static long forEachBatch(byte[] segment, long baseOffset, long offset, Consumer<RecordBatch> action) {
+        long end = baseOffset;
+        for (BatchCursor cursor = batches(segment); isNext(cursor, end);) {
+            end = cursor.batch().nextOffset();
+            if (end > offset) {
+                action.accept(cursor.batch());
             }
         }
         return end;

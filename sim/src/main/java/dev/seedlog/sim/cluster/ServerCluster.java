@@ -111,6 +111,16 @@ public final class ServerCluster {
         return nodes.stream().allMatch(each -> each.node().running());
     }
 
+    /** Whether any node was started with an object store. */
+    public boolean hasObjectStore() {
+        for (ServerNode node : nodes) {
+            if (node.hasHadObjectStore()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The node with this name; empty for a client. */
     public Optional<ServerNode> named(String name) {
         return nodes.stream().filter(each -> each.node().name().equals(name)).findFirst();

@@ -53,6 +53,8 @@ public final class ServerNode {
     private final Map<String, String> settings;
     private final Totals totals;
     private final Set<String> providedDirectories = new TreeSet<>();
+    /** The locations in the object store with which it was started. */
+    private final Set<String> storeUrls = new TreeSet<>();
     /** The shards of its last process. */
     private final List<ShardProgram> shards = new ArrayList<>();
     private final ClusterFeatures features;
@@ -85,6 +87,21 @@ public final class ServerNode {
     /** From its next start on, the node reports to the observers of another metadata log. */
     public void joinHistory(CommittedMetadata other) {
         metadata = other;
+    }
+
+    /** Whether it reports to the observers of this metadata log. */
+    public boolean isOfHistory(CommittedMetadata history) {
+        return metadata == history;
+    }
+
+    /** Whether any of its processes has had an object store. */
+    boolean hasHadObjectStore() {
+        return !storeUrls.isEmpty();
+    }
+
+    /** Whether an object is in the location of any of its processes. Their writes may take effect late. */
+    public boolean hasHadLocationOf(String url) {
+        return storeUrls.stream().anyMatch(url::startsWith);
     }
 
     /** The address for clients. */
@@ -218,6 +235,9 @@ public final class ServerNode {
             }
             formerRegistrations = metadata.processesOf(id()).size();
             Map<String, String> current = settings();
+            Stream.ofNullable(current.get("seedlog.remote.storage.url")).filter(url -> !url.isBlank())
+                    .map(url -> (url.startsWith("/") ? "file://" : "") + url.replaceAll("/+$", "") + "/")
+                    .forEach(storeUrls::add);
             NodeProgram program = factory.create(current, metadata);
             shards.clear();
             node.start(Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1")), (env, control) -> {

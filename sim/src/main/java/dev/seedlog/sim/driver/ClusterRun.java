@@ -114,6 +114,7 @@ final class ClusterRun {
     }
 
     void endFaults() {
+        world.objectStore().clearFaults();
         if (hasFaults) {
             nemesis.heal();
         } else {

@@ -499,6 +499,15 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         return this;
     }
 
+    /**
+     * Declares that the test changes or deletes objects of a topic in the {@linkplain SimWorld#objectStore store}. Its
+     * manifests may then lose segments and epochs, and its objects are not audited in the end.
+     */
+    public SimulatedCluster allowDamagedObjects(String topic) {
+        oracle.allowDamagedObjects(topic);
+        return this;
+    }
+
     /** Declares that the partitions of a topic may stay without a leader, out of sync or damaged in the end. */
     public SimulatedCluster allowUnavailable(String topic) {
         oracle.allowUnavailable(topic);

@@ -27,6 +27,12 @@ final class ClockSkew {
         }
     }
 
+    /** The latest time that any clock can have shown. */
+    long maxClockMs() {
+        sample();
+        return Nanos.toMillis(world.nowNanos()) + maxLeadMs;
+    }
+
     /** The latest virtual time, in milliseconds, that may seem so long ago to a node. */
     long timeOfAge(long ageMs) {
         sample();

@@ -40,6 +40,7 @@ public final class ClusterOracle {
     private final ReplicaWatch replicas;
     private final DecisionWatches decisions;
     private final RecoveryCheck recovery;
+    private final StoreAudit store;
     private final EventRate rate;
     private @Nullable Clients clients;
     private long settleNanos;
@@ -69,6 +70,7 @@ public final class ClusterOracle {
             events.onEvent(node, record);
         }));
         recovery = new RecoveryCheck(cluster, replicas);
+        store = new StoreAudit(world, cluster, replicas.tiers(), recorder);
         rate = new EventRate(world, plan.workload());
         world.probes().observeMemory(new MemoryWatch(recorder));
     }
@@ -112,6 +114,10 @@ public final class ClusterOracle {
         return budget.allowsPowerCut(server);
     }
 
+    TierWatch tiers() {
+        return replicas.tiers();
+    }
+
     /** The check of hot loops. */
     public EventRate rate() {
         return rate;
@@ -151,6 +157,11 @@ public final class ClusterOracle {
     /** Allows the logs of a topic to advance their start by requests that are not in the history. */
     public void allowDeleteRecords(String topic) {
         replicas.allowDeleteRecords(topic);
+    }
+
+    /** Allows the manifests of a topic to be rebuilt, and its objects to be damaged or left over in the end. */
+    public void allowDamagedObjects(String topic) {
+        tiers().allowDamagedObjects(topic);
     }
 
     /** Exempts the partitions of a topic from recovery, and so from the comparison of their replicas at the end. */
@@ -196,6 +207,7 @@ public final class ClusterOracle {
         recovery.compareReplicas(members, new QuietReplicas(cluster, replicas, readEnds, recorder));
         if (obstacle == null) {
             replicas.checkMarkers();
+            store.check(recovery.recovering(members));
         }
     }
 

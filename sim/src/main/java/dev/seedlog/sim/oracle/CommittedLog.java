@@ -6,6 +6,7 @@ import dev.seedlog.sim.cluster.ReplicaLog.Kind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The committed records of a partition. A record is added as soon as a broker reports it as committed or a client reads
@@ -13,7 +14,7 @@ import java.util.TreeMap;
  */
 final class CommittedLog {
 
-    /** The largest log start offset of any replica. After a power failure, some deleted segments may be there again. */
+    /** The largest local start of any replica. After a power failure, some deleted segments may be there again. */
     long startOffset;
     /** The offset after the last committed record. */
     long endOffset;
@@ -44,7 +45,11 @@ final class CommittedLog {
 
     /** Adds one committed record. */
     void commit(long offset, Entry record, boolean mayReplace, Differences wrong) {
-        Entry known = records.put(offset, record);
+        compareKnown(offset, records.put(offset, record), record, mayReplace, wrong);
+    }
+
+    private static void compareKnown(long offset, @Nullable Entry known, Entry record, boolean mayReplace,
+            Differences wrong) {
         if (known != null && (!mayReplace || known.epoch() == record.epoch())) {
             compare(offset, known, record, wrong);
         }
@@ -52,8 +57,31 @@ final class CommittedLog {
 
     /** The first offset of the open transactions, at least the log start offset; without any, the high watermark. */
     long lastStableOffset(long highWatermark) {
-        return openTransactions.values().stream().map(first -> Math.max(first, startOffset))
-                .reduce(highWatermark, Math::min);
+        return Math.min(highWatermark, Math.max(firstOpenOffset(highWatermark), startOffset));
+    }
+
+    /** The first offset of the open transactions; without any, the high watermark. */
+    long firstOpenOffset(long highWatermark) {
+        return openTransactions.values().stream().reduce(highWatermark, Math::min);
+    }
+
+    /** The kind of the marker that ends the transaction of a record; null if it is open. */
+    @Nullable Kind markerAfter(long offset, long producerId) {
+        for (Entry record : records.tailMap(offset).values()) {
+            if (record.kind().isMarker() && record.producerId() == producerId) {
+                return record.kind();
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Compares a copy with the records that are known, and adds nothing.
+     *
+     * @param mayReplace whether committed records may be lost, and replaced in later epochs
+     */
+    void checkCopy(Map<Long, Entry> copy, boolean mayReplace, Differences wrong) {
+        copy.forEach((offset, record) -> compareKnown(offset, records.get(offset), record, mayReplace, wrong));
     }
 
     /** A replica has reported a high watermark above {@link #maxHighWatermark}. */

@@ -152,6 +152,11 @@ final class RecoveryCheck {
                                 .equals(other.records().getOrDefault(each.getKey(), each.getValue())));
     }
 
+    /** The partitions that must recover. */
+    List<TopicPartition> recovering(List<ServerNode> members) {
+        return mustRecover(members) ? partitions(members).stream().map(Partition::name).toList() : List.of();
+    }
+
     /** Compares each leader that is in place with the committed log, and with its followers. */
     void compareReplicas(List<ServerNode> members, QuietReplicas quiet) {
         if (mustRecover(members)) {

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,7 @@ public final class ReplicaWatch implements LogObserver {
     private final Map<Map.Entry<Uuid, TopicPartition>, CommittedLog> logs = new HashMap<>();
     private final Map<Replica, Change> changes = new HashMap<>();
     private final RetentionHistory retentions;
+    private final TierWatch tiers;
     private final Set<Leader> leaders = new HashSet<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
@@ -90,7 +92,14 @@ public final class ReplicaWatch implements LogObserver {
         world.probes().observeLogs(this);
         recorder.observeReads(this::read);
         retentions = new RetentionHistory(cluster.metadata());
+        tiers = new TierWatch(world, cluster, this, recorder);
+        observers.add(tiers);
         cluster.metadata().whenNewer((before, after) -> ChangedPartition.forEach(before, after, this::findJoiners));
+    }
+
+    /** The watch of the records that replicas have left to the object store. */
+    TierWatch tiers() {
+        return tiers;
     }
 
     /** Adds an observer. */
@@ -119,12 +128,38 @@ public final class ReplicaWatch implements LogObserver {
         deletableTopics.add(topic);
     }
 
+    /** The offset below which DeleteRecords requests allow the removal of records. */
+    long deletableBelow(Uuid topicId, TopicPartition partition) {
+        return deletableTopics.contains(partition.topic()) ? Long.MAX_VALUE
+                : recorder.deletedBefore(partition, topicId);
+    }
+
+    /** All retention settings that a broker has had for a topic. */
+    Stream<RetentionCheck> retentionsOf(String topic, ServerNode server) {
+        return retentions.of(topic, server);
+    }
+
+    /** The latest time that the wall clock of any node can have shown. */
+    long maxClockMs() {
+        return skew.maxClockMs();
+    }
+
     /** Checks that a broker has all committed records of a partition, unless records may be lost. */
     public void checkComplete(ServerNode server, Uuid topicId, TopicPartition partition) {
         ReplicaLog content = server.log(partition);
         if (content != null && !recorder.isBeyondBudget()) {
+            skipUploaded(topicId, partition, content);
             log(topicId, partition).checkComplete(content, ruleOf(topicId, partition),
                     differences(partition, server.node().name() + ", which leads " + partition + " in the end,"));
+        }
+    }
+
+    /** A follower may have begun its log after uploaded records, which it never had to delete. */
+    private void skipUploaded(Uuid topicId, TopicPartition partition, ReplicaLog content) {
+        CommittedLog log = log(topicId, partition);
+        if (content.firstOffset() > log.startOffset
+                && tiers.allowsLocalStart(topicId, partition, content.firstOffset())) {
+            log.startOffset = content.firstOffset();
         }
     }
 
@@ -192,8 +227,8 @@ public final class ReplicaWatch implements LogObserver {
         }
 
         CommittedLog log = log(topicId, partition);
-        if (!deletableTopics.contains(partition.topic())
-                && logStartOffset > Math.max(log.startOffset, recorder.deletedBefore(partition, topicId))) {
+        boolean isUploaded = tiers.allowsLocalStart(topicId, partition, logStartOffset);
+        if (!isUploaded && logStartOffset > Math.max(log.startOffset, deletableBelow(topicId, partition))) {
             List<String> violations = retentions.of(partition.topic(), cluster.on(node).orElseThrow())
                     .map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
                     .toList();
@@ -201,6 +236,9 @@ public final class ReplicaWatch implements LogObserver {
                 recorder.broken("deleted-too-early", Scope.of(partition).at(log.startOffset),
                         node.name() + " of " + partition + " " + violations.get(0));
             }
+        }
+        if (!isUploaded) {
+            tiers.onExpired(topicId, partition, logStartOffset);
         }
         log.startOffset = Math.max(log.startOffset, logStartOffset);
     }
@@ -278,6 +316,7 @@ public final class ReplicaWatch implements LogObserver {
                         mustHaveAll || !change.compactions.isEmpty() ? 0 : knownEndOffset,
                         passOn(replica.node, replica.topicId, partition, change.highWatermark));
         String subject = replica.node.name() + ", which ";
+        skipUploaded(replica.topicId, partition, content);
         if (mustHaveAll && recorder.isBeyondBudget()) {
             log.endOffset = 0;
         } else if (mustHaveAll) {
@@ -322,10 +361,14 @@ public final class ReplicaWatch implements LogObserver {
                     markers.committed(partition, record);
                 }
             });
-            long expected = log(replica.topicId, partition).lastStableOffset(change.highWatermark);
+            CommittedLog log = log(replica.topicId, partition);
+            long expected = log.lastStableOffset(change.highWatermark);
             // A transaction stays undecided while its marker may be among damaged batches.
             boolean mayBeLower = DamagedFiles.isMarked(replica.node.disk(), replica.directory);
-            if (mayBeLower ? change.lastStableOffset > expected : change.lastStableOffset != expected) {
+            // The replicas of a tiered topic follow the start of its manifest at different times.
+            boolean mayStartEarlier = tiers.partition(replica.topicId, partition.partition()).manifest != null;
+            long minExpected = mayBeLower ? 0 : mayStartEarlier ? log.firstOpenOffset(change.highWatermark) : expected;
+            if (change.lastStableOffset > expected || change.lastStableOffset < minExpected) {
                 recorder.broken("wrong-stable-offset", Scope.of(partition),
                         replica.directory + " has the last stable offset "
                                 + change.lastStableOffset + " instead of " + expected + ", and the high watermark "
@@ -344,7 +387,7 @@ public final class ReplicaWatch implements LogObserver {
         };
     }
 
-    private CommittedLog log(Uuid topicId, TopicPartition partition) {
+    CommittedLog log(Uuid topicId, TopicPartition partition) {
         return logs.computeIfAbsent(Map.entry(topicId, partition), unseen -> new CommittedLog());
     }
 

@@ -8,6 +8,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimNode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
@@ -61,13 +62,35 @@ record RetentionCheck(String policy, long retentionMs, long retentionBytes, long
             byte[] content = node.disk().soundContent(directory + "/" + segments.get(i));
             boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
             if (endOffset <= start && !isSurplus && !isExpired(content, node.clock().epochMillis())) {
-                return "deletes the segment before offset " + endOffset + ", which is not older than " + retentionMs
-                        + " ms, though only " + bytesBehind + " bytes are behind it";
+                return tooEarly("segment", endOffset, bytesBehind);
             }
             bytesBehind += content.length;
             endOffset = LogFileNames.offsetOf(segments.get(i));
         }
         return null;
+    }
+
+    /**
+     * Describes why a tiered partition must not drop its oldest batches; null if it may.
+     *
+     * @param keptBytes the size of the batches after them, each counted once
+     */
+    @Nullable String violation(Collection<UploadedPartition.Batch> dropped, long keptBytes, long nowMs) {
+        long bytesBehind = keptBytes + dropped.stream().mapToLong(UploadedPartition.Batch::sizeBytes).sum();
+        for (UploadedPartition.Batch batch : dropped) {
+            bytesBehind -= batch.sizeBytes();
+            boolean isSurplus = retentionBytes >= 0 && bytesBehind >= retentionBytes;
+            boolean isExpired = retentionMs >= 0 && nowMs - batch.maxTimestampMs() > retentionMs;
+            if (!policy.contains("delete") || !isSurplus && !isExpired) {
+                return tooEarly("batch", batch.endOffset(), bytesBehind);
+            }
+        }
+        return null;
+    }
+
+    private String tooEarly(String part, long endOffset, long bytesBehind) {
+        return "deletes the " + part + " before offset " + endOffset + ", which is not older than " + retentionMs
+                + " ms, though only " + bytesBehind + " bytes are behind it";
     }
 
     private boolean isExpired(byte[] segment, long nowMs) {
