@@ -100,7 +100,7 @@ groups:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on garbage collection"
           description: "Give it more memory: KAFKA_HEAP_OPTS=-Xmx4g."
       - alert: SeedlogBudgetNearlyUsed
-        expr: kafka_server_budget_used / kafka_server_budget_max > 0.7
+        expr: kafka_server_budget_used{resource!~"remote-.*"} / kafka_server_budget_max > 0.7
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -117,3 +117,23 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has had more batches to decompress than it can for five minutes"
           description: "Look for batches with extreme compression ratios, and for topics that recompress them."
+      - alert: SeedlogObjectStoreUnusable
+        expr: kafka_server_tieredstorage_storecheckfailing > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its object store, and keeps all segments of tiered topics"
+          description: "Its log has the reason: the address, the key, another cluster's prefix, or ignored conditions."
+      - alert: SeedlogTieringFails
+        expr: kafka_server_tieredstorage_failingpartitioncount > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} partitions on {{ $labels.instance }} fail at the object store, and keep their segments"
+          description: "Its log names the objects. The disk fills until the store works (specs/guides/tiered-storage.md)."
+      - alert: SeedlogUploadsFallBehind
+        expr: min_over_time(kafka_server_brokertopicmetrics_remotecopylagsegments{topic!=""}[30m]) > 0 and delta(kafka_server_brokertopicmetrics_remotecopylagbytes[30m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uploads {{ $labels.topic }} more slowly than it is written"
+          description: "Look at the store, at remote.log.manager.copy.max.bytes.per.second, and for a hanging transaction."

@@ -85,8 +85,8 @@ public final class LocalTier {
     }
 
     /**
-     * The end of the oldest segments that are beyond {@code local.retention.ms} or {@code .bytes}; 0 if there is none.
-     * An expired active segment is rolled, so that it can be uploaded.
+     * The end of the oldest segments that are beyond {@code log.local.retention.ms} or {@code log.local.retention.bytes},
+     * or the topic's own limits; 0 if there is none. An expired active segment is rolled, so that it can be uploaded.
      */
     public long expireSegments() {
         LogState state = log.state();

@@ -6,13 +6,22 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.env.Clock;
 
-/** This shard's part of a broker's limit for bytes to or from the object store (KIP-956). */
+/**
+ * This shard's part of a broker's limit for bytes to or from the object store (KIP-956). Unused quota is saved for the
+ * length of all windows.
+ * <ul>
+ * <li>Uploads: {@code remote.log.manager.copy.max.bytes.per.second}, {@code remote.log.manager.copy.quota.window.num}
+ * and {@code remote.log.manager.copy.quota.window.size.seconds}.
+ * <li>Reads: {@code remote.log.manager.fetch.max.bytes.per.second}, {@code remote.log.manager.fetch.quota.window.num}
+ * and {@code remote.log.manager.fetch.quota.window.size.seconds}.
+ * </ul>
+ */
 final class BrokerQuota {
     private final Clock clock;
     private final TokenBucket bytes;
     private boolean isLimited;
 
-    /** Starts without a limit. Unused quota is saved for the windows that these keys describe. */
+    /** Starts without a limit. */
     BrokerQuota(Clock clock, Config config, ConfigKey windows, ConfigKey windowSeconds) {
         this.clock = clock;
         this.bytes = new TokenBucket(Nanos.ofSeconds((long) config.getInt(windows) * config.getInt(windowSeconds)),

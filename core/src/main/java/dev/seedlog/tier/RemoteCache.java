@@ -18,14 +18,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The indexes and chunks that a shard has read from the store, or is reading, within a limit of bytes. All readers of
- * the same bytes share one request and one copy.
+ * The indexes, or the chunks, that a shard has read from the store or is reading. All readers of the same bytes share
+ * one request and one copy.
  *
  * <p>An entry is not evicted before its reader had the time to come back for it. If such entries fill the cache,
  * further reads wait in order, and nothing is read ahead. So a fetch of many partitions is slow, but neither exhausts
  * the heap (KAFKA-19763) nor evicts its own reads.
+ *
+ * @param <T> the type of the values
  */
-final class RemoteCache {
+final class RemoteCache<T> {
     /** The time for which an entry stays after its last use, if its reader has not reached its end. */
     private static final long PINNED_NANOS = Nanos.ofSeconds(2);
     /** The same for an entry that was read to its end. A fetch may read twice before it responds. */
@@ -41,18 +43,18 @@ final class RemoteCache {
     private final Supplier<TierSettings> settings;
     private final Timer timer;
     /** The entries that are loaded or being loaded, the least recently used one first. */
-    private final Map<Key, Entry<?>> entries = new LinkedHashMap<>();
-    private final Map<Key, Entry<?>> waiting = new LinkedHashMap<>();
+    private final Map<Key, Entry<T>> entries = new LinkedHashMap<>();
+    private final Map<Key, Entry<T>> waiting = new LinkedHashMap<>();
     private long usedBytes;
     private long rejections;
 
     /**
      * The name of an entry.
      *
-     * @param chunk the number of a chunk, or {@link #INDEX}
+     * @param reader tells topics apart that were restored from the same segment
+     * @param chunk the number of a chunk; 0 for an index
      */
     record Key(long reader, SegmentName segment, int chunk) {
-        static final int INDEX = -1;
     }
 
     /**
@@ -61,7 +63,7 @@ final class RemoteCache {
      * @param sizeBytes the memory that it takes, and the bytes that count for the quota
      * @param onChanged called when it is loaded, or when a reader that still waits for it has to ask again
      */
-    record Source<T>(Key key, Class<T> type, long sizeBytes, Consumer<StoreDone<T>> read, Runnable onChanged) {
+    record Source<T>(Key key, long sizeBytes, Consumer<StoreDone<T>> read, Runnable onChanged) {
     }
 
     private static final class Entry<T> {
@@ -103,14 +105,14 @@ final class RemoteCache {
      *
      * @throws CorruptFileException if the object was missing or damaged several times in a row
      */
-    <T> @Nullable T get(Source<T> source) {
+    @Nullable T get(Source<T> source) {
         long now = env.clock().nanoTime();
-        Entry<?> entry = entries.remove(source.key);
+        Entry<T> entry = entries.remove(source.key);
         if (entry != null) {
             entries.put(source.key, entry);
             entry.askedNanos = now;
             entry.untilNanos = now + PINNED_NANOS;
-            return source.type.cast(entry.value);
+            return entry.value;
         }
         entry = waiting.get(source.key);
         if (entry != null) {
@@ -128,10 +130,10 @@ final class RemoteCache {
     }
 
     /** The value of an entry if it is loaded. Otherwise it is read ahead, if that takes nothing from other readers. */
-    <T> @Nullable T readAhead(Source<T> source) {
-        Entry<?> known = entries.get(source.key);
+    @Nullable T readAhead(Source<T> source) {
+        Entry<T> known = entries.get(source.key);
         if (known != null) {
-            return source.type.cast(known.value);
+            return known.value;
         }
         Entry<T> entry = new Entry<>(source, env.clock().nanoTime());
         if (waiting.isEmpty() && quota.waitNanos() == 0 && pinnedBytes() + entry.chargedBytes() <= maxBytes / 4 * 3
@@ -144,13 +146,13 @@ final class RemoteCache {
 
     /** A reader has reached the end of an entry. */
     void onConsumed(Key key) {
-        Entry<?> entry = entries.get(key);
+        Entry<T> entry = entries.get(key);
         if (entry != null) {
             entry.untilNanos = env.clock().nanoTime() + CONSUMED_NANOS;
         }
     }
 
-    private boolean isPinned(Entry<?> entry) {
+    private boolean isPinned(Entry<T> entry) {
         return entry.isLoading || entry.untilNanos - env.clock().nanoTime() > 0;
     }
 
@@ -158,25 +160,24 @@ final class RemoteCache {
         return entries.values().stream().filter(this::isPinned).mapToLong(Entry::chargedBytes).sum();
     }
 
-    /** A chunk that exceeds the limit is read when no other chunk is left. Its index has to stay. */
+    /** An entry that exceeds the limit is read when no other one is left. */
     private boolean makeRoom(long sizeBytes) {
-        Iterator<Entry<?>> oldest = entries.values().iterator();
+        Iterator<Entry<T>> oldest = entries.values().iterator();
         while (usedBytes + sizeBytes > maxBytes && oldest.hasNext()) {
-            Entry<?> entry = oldest.next();
+            Entry<T> entry = oldest.next();
             if (!isPinned(entry)) {
                 oldest.remove();
                 usedBytes -= entry.chargedBytes();
             }
         }
-        return usedBytes + sizeBytes <= maxBytes || entries.isEmpty() || usedBytes <= maxBytes + sizeBytes
-                && entries.keySet().stream().allMatch(key -> key.chunk == Key.INDEX);
+        return usedBytes + sizeBytes <= maxBytes || entries.isEmpty();
     }
 
     private void loadWaiting() {
         long now = env.clock().nanoTime();
         long delayNanos = Long.MAX_VALUE;
         boolean isBlocked = false;
-        for (Entry<?> entry : List.copyOf(waiting.values())) {
+        for (Entry<T> entry : List.copyOf(waiting.values())) {
             long backoffNanos = entry.untilNanos - now;
             if (backoffNanos > 0) {
                 delayNanos = Math.min(delayNanos, backoffNanos);
@@ -197,7 +198,7 @@ final class RemoteCache {
         }
     }
 
-    private <T> void load(Entry<T> entry) {
+    private void load(Entry<T> entry) {
         entry.isLoading = true;
         entries.put(entry.source.key, entry);
         usedBytes += entry.chargedBytes();
@@ -210,7 +211,7 @@ final class RemoteCache {
         }, error -> onFailed(entry, error)));
     }
 
-    private void onFailed(Entry<?> entry, StoreError error) {
+    private void onFailed(Entry<T> entry, StoreError error) {
         entry.isLoading = false;
         entries.remove(entry.source.key);
         usedBytes -= entry.chargedBytes();
@@ -224,9 +225,9 @@ final class RemoteCache {
         entry.source.onChanged.run();
     }
 
-    void report(MetricReport report) {
-        BudgetMetrics.report(report, "remote-read-bytes", pinnedBytes(), maxBytes, rejections);
-        report.gauge(BudgetMetrics.name("Waiting", "remote-read-bytes"), waiting.size());
+    void report(MetricReport report, String resource) {
+        BudgetMetrics.report(report, resource, pinnedBytes(), maxBytes, rejections);
+        report.gauge(BudgetMetrics.name("Waiting", resource), waiting.size());
     }
 
     void stop() {

@@ -25,13 +25,15 @@ final class RemoteReader {
     private static final int MIN_SHARED_DIVISOR = 4;
 
     private final PartitionTier tier;
-    private final RemoteCache cache;
+    private final RemoteCache<SegmentIndex> indexes;
+    private final RemoteCache<byte[]> chunks;
     private final long id;
     private final BatchCursor cursor = new BatchCursor();
 
     RemoteReader(PartitionTier tier) {
         this.tier = tier;
-        this.cache = tier.context.cache;
+        this.indexes = tier.context.indexes;
+        this.chunks = tier.context.chunks;
         this.id = tier.context.random.nextLong();
     }
 
@@ -40,13 +42,13 @@ final class RemoteReader {
             boolean committedOnly) {
         int segmentNumber = uploaded.indexOf(offset);
         RemoteSegment segment = segmentNumber < uploaded.all().size() ? uploaded.all().get(segmentNumber) : null;
-        SegmentIndex index = segment == null ? null : cache.get(indexOf(segment));
+        SegmentIndex index = segment == null ? null : indexes.get(indexOf(segment));
         if (segment == null || index == null) {
             return result(LogRead.COLD, List.of());
         }
         int number = index.chunkOf(offset);
         RemoteCache.Source<byte[]> source = chunkOf(segment, index, number);
-        byte[] chunk = cache.get(source);
+        byte[] chunk = chunks.get(source);
         if (chunk == null) {
             return result(LogRead.COLD, List.of());
         }
@@ -64,9 +66,9 @@ final class RemoteReader {
         } while (cursor.next() == BatchCursor.Step.BATCH && cursor.position() - from <= maxBytes
                 && cursor.batch().baseOffset() < bound);
         if (to == chunk.length) {
-            cache.onConsumed(source.key());
+            chunks.onConsumed(source.key());
             if (endOffset >= segment.endOffset()) {
-                cache.onConsumed(indexOf(segment).key());
+                indexes.onConsumed(indexOf(segment).key());
             }
         }
         if (to > chunk.length / MIN_SHARED_DIVISOR) {
@@ -104,13 +106,13 @@ final class RemoteReader {
         long localStart = tier.log.logStartOffset();
         for (RemoteSegment segment : uploaded.all().subList(firstSegment, uploaded.all().size())) {
             SegmentIndex index =
-                    left == 0 || segment.baseOffset() >= localStart ? null : cache.readAhead(indexOf(segment));
+                    left == 0 || segment.baseOffset() >= localStart ? null : indexes.readAhead(indexOf(segment));
             if (index == null) {
                 return;
             }
             int end = Math.min(index.chunks().size(), index.chunkOf(localStart - 1) + 1);
             for (; number < end && left > 0; number++, left--) {
-                cache.readAhead(chunkOf(segment, index, number));
+                chunks.readAhead(chunkOf(segment, index, number));
             }
             number = 0;
         }
@@ -122,10 +124,10 @@ final class RemoteReader {
             if (segment.maxTimestampMs() < timestampMs) {
                 continue;
             }
-            SegmentIndex index = require(indexOf(segment));
+            SegmentIndex index = require(indexes, indexOf(segment));
             for (int number = index.chunkOf(fromOffset); number < index.chunks().size(); number++) {
                 BatchPosition found = index.chunks().get(number).maxTimestampMs() < timestampMs ? null
-                        : search(require(chunkOf(segment, index, number)), timestampMs, fromOffset);
+                        : search(chunkOf(segment, index, number), timestampMs, fromOffset);
                 if (found != null && found.baseOffset() < segment.endOffset()) {
                     tier.context.env.probes().hit("tier.read.timestamp");
                     return found;
@@ -135,19 +137,17 @@ final class RemoteReader {
         return null;
     }
 
-    private <T> T require(RemoteCache.Source<T> source) {
+    private static <T> T require(RemoteCache<T> cache, RemoteCache.Source<T> source) {
         T value = cache.get(source);
         if (value == null) {
             throw new RemoteLog.NotLoadedException();
         }
-        // A search needs it only once, unless it has to be repeated.
-        if (source.key().chunk() != RemoteCache.Key.INDEX) {
-            cache.onConsumed(source.key());
-        }
         return value;
     }
 
-    private @Nullable BatchPosition search(byte[] chunk, long timestampMs, long fromOffset) {
+    private @Nullable BatchPosition search(RemoteCache.Source<byte[]> source, long timestampMs, long fromOffset) {
+        byte[] chunk = require(chunks, source);
+        chunks.onConsumed(source.key());
         cursor.wrap(new UnsafeBuffer(chunk), 0, chunk.length);
         while (cursor.next() == BatchCursor.Step.BATCH) {
             RecordBatch batch = cursor.batch();
@@ -162,14 +162,13 @@ final class RemoteReader {
 
     private RemoteCache.Source<SegmentIndex> indexOf(RemoteSegment segment) {
         // The decoded index refers to the object's bytes.
-        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), RemoteCache.Key.INDEX),
-                SegmentIndex.class, 2L * segment.indexBytes(),
+        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), 0), 2L * segment.indexBytes(),
                 done -> tier.objects.readIndex(segment, counted(segment.indexBytes(), done)), tier::wake);
     }
 
     private RemoteCache.Source<byte[]> chunkOf(RemoteSegment segment, SegmentIndex index, int number) {
         Chunk chunk = index.chunks().get(number);
-        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), number), byte[].class,
+        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), number),
                 chunk.sizeBytes(), done -> tier.objects.readChunk(segment, chunk, counted(chunk.sizeBytes(), done)),
                 tier::wake);
     }

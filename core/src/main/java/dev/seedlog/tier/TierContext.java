@@ -13,6 +13,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionObjects;
+import dev.seedlog.tier.bucket.SegmentIndex;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ final class TierContext {
     private static final Logger LOG = LoggerFactory.getLogger(TierContext.class);
     /** Uploads get this part of the shard's memory for tiered storage, in addition to the cache. */
     private static final int CACHE_TO_UPLOAD_BYTES = 4;
+    private static final int CACHE_TO_INDEX_BYTES = 4;
     private static final int MAX_UPLOADS = 8;
 
     final ShardEnv env;
@@ -29,7 +31,9 @@ final class TierContext {
     final RandomSource random;
     final ObjectStore store;
     final StoreCheck check;
-    final RemoteCache cache;
+    /** Indexes have a cache of their own, so that they and the chunks that they lead to do not wait for each other. */
+    final RemoteCache<SegmentIndex> indexes;
+    final RemoteCache<byte[]> chunks;
     final UploadSlots uploads;
     final BrokerQuota copyQuota;
     final BrokerQuota fetchQuota;
@@ -43,7 +47,7 @@ final class TierContext {
     /**
      * Sends nothing yet.
      *
-     * @param cacheBytes the size of this shard's cache
+     * @param cacheBytes this shard's part of {@code seedlog.remote.cache.bytes}
      */
     TierContext(ShardEnv env, NodeConfig node, MetadataView metadata, long cacheBytes) {
         Config config = node.config();
@@ -62,7 +66,9 @@ final class TierContext {
                 BrokerConfigKeys.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS);
         this.uploads = new UploadSlots((int) Math.max(1,
                 Math.min(MAX_UPLOADS, cacheBytes / CACHE_TO_UPLOAD_BYTES / settings.partBytes(store))));
-        this.cache = new RemoteCache(env, cacheBytes, fetchQuota, () -> settings);
+        long indexBytes = cacheBytes / CACHE_TO_INDEX_BYTES;
+        this.indexes = new RemoteCache<>(env, indexBytes, fetchQuota, () -> settings);
+        this.chunks = new RemoteCache<>(env, cacheBytes - indexBytes, fetchQuota, () -> settings);
         this.check = new StoreCheck(this, node.nodeId());
     }
 

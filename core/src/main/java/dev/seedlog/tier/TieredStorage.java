@@ -153,14 +153,16 @@ public final class TieredStorage {
 
     /** The heap that the cache and the running uploads take. */
     public long heapBytes() {
-        return context.cache.usedBytes() + (long) context.uploads.used() * context.settings.partBytes(context.store);
+        return context.indexes.usedBytes() + context.chunks.usedBytes()
+                + (long) context.uploads.used() * context.settings.partBytes(context.store);
     }
 
     /** Reports the metrics, if the node has a store or a tiered topic. */
     public void report(MetricReport report) {
         if (hasStore || !tiers.isEmpty()) {
             context.metrics.report(report, tiers.values());
-            context.cache.report(report);
+            context.indexes.report(report, "remote-index-bytes");
+            context.chunks.report(report, "remote-read-bytes");
             report.gauge(MetricName.of("kafka.server", "TieredStorage", "FailingPartitionCount"),
                     tiers.values().stream().filter(PartitionTier::isFailing).count());
             report.gauge(MetricName.of("kafka.server", "TieredStorage", "StoreCheckFailing"),
@@ -175,6 +177,7 @@ public final class TieredStorage {
         deletedTopics.stop();
         quotaUpdates.stop();
         context.check.stop();
-        context.cache.stop();
+        context.indexes.stop();
+        context.chunks.stop();
     }
 }

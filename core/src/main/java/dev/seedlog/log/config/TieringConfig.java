@@ -6,7 +6,7 @@ import java.util.List;
  * The settings of a topic for tiered storage (KIP-405).
  *
  * @param isEnabled {@code remote.storage.enable}
- * @param copies whether segments are uploaded, and deleted locally before their retention ends
+ * @param copies whether segments are uploaded and then deleted locally; {@code remote.log.copy.disable} ends that
  * @param deletesOnDisable {@code remote.log.delete.on.disable}
  * @param localRetentionMs the effective {@code local.retention.ms}; negative for no limit
  * @param localRetentionBytes the effective {@code local.retention.bytes}; negative for no limit

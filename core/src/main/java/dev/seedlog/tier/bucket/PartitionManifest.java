@@ -34,6 +34,15 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
         });
     }
 
+    /**
+     * The object {@link BucketLayout#RESTORED} of the same partition in a new topic.
+     *
+     * @param url the URL of the partition that has this manifest
+     */
+    public PartitionManifest restoredAs(TopicDescription newTopic, String url) {
+        return new PartitionManifest(newTopic, partition, 0, 0, false, 0, segments.restoredFrom(url));
+    }
+
     /** This manifest with other segments. */
     public PartitionManifest with(RemoteSegments others) {
         return new PartitionManifest(topic, partition, leaderEpoch, sequence, isDisabled, setAsideBelow, others);

@@ -79,7 +79,7 @@ enum Mutant {
             Trait.ofCompactedTransactions("wrong-compaction", "G1a", "lost-write", "int-poll-skip", "poll-skip",
                     "replicas-differ")),
     /** A member gets a partition that another one has not revoked. */
-    RELEASE_NOT_AWAITED(GroupBug.RELEASE_NOT_AWAITED.bug(), new Trait(100, "group-overlap", "no-progress")),
+    RELEASE_NOT_AWAITED(StoryBug.RELEASE_NOT_AWAITED.bug(), new Trait(100, "group-overlap", "no-progress")),
     /** A thread of a streams group gets a task that another one has not revoked. */
     TASK_RELEASE_NOT_AWAITED(Bug.in("group.streams.StreamsGroup", "isUnreleased/3", PlantedClusterBugs.Never.class),
             new Trait(seed -> OptionalClient.of(SwarmDraw.draw(seed)).contains(OptionalClient.STREAMS), 100,

@@ -69,7 +69,7 @@ class MutantsAreListedTest {
         for (TransactionBug bug : TransactionBug.values()) {
             planted.add(bug + " " + bug.story());
         }
-        for (GroupBug bug : GroupBug.values()) {
+        for (StoryBug bug : StoryBug.values()) {
             planted.add(bug + " " + bug.story());
         }
         for (SweepBug bug : SweepBug.values()) {

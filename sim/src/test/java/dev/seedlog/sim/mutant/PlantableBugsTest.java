@@ -15,7 +15,7 @@ class PlantableBugsTest {
                 Stream.of(SingleFaultBug.values()).map(SingleFaultBug::bug),
                 Stream.of(SweepBug.values()).flatMap(bug -> bug.parts().stream()),
                 Stream.of(ClusterBug.values()).map(ClusterBug::bug),
-                Stream.of(GroupBug.values()).map(GroupBug::bug),
+                Stream.of(StoryBug.values()).map(StoryBug::bug),
                 Stream.of(TransactionBug.values()).map(TransactionBug::bug))
                 .flatMap(Function.identity()).distinct().forEach(MutantWorld::checkPlantable);
     }

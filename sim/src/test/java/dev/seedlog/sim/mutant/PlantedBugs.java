@@ -9,9 +9,7 @@ import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
-import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.leader.AppendOutcome;
-import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
@@ -343,10 +341,9 @@ final class PlantedBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Argument(0) PartitionLeader leader,
-                @Advice.Return(readOnly = false) OffsetFound start) {
-            if (start.offset() + 5 < leader.log().highWatermark()) {
-                start = new OffsetFound(start.offset() + 5, -1, start.leaderEpoch());
+        static void exit(@Advice.Argument(0) PartitionLog log, @Advice.Return(readOnly = false) long start) {
+            if (start >= 0 && start + 5 < log.highWatermark()) {
+                start += 5;
             }
         }
     }

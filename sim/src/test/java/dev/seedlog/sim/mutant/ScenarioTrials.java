@@ -17,7 +17,7 @@ final class ScenarioTrials {
                 Stream.of(ClusterBug.values()).map(bug -> trial(bug.name(), List.of(bug.bug()),
                         "sim.scenario.HardStoriesTest", bug.story(), "ClusterFailure")),
                 Stream.of(TransactionBug.values()).map(bug -> trial(bug, bug.bug())),
-                Stream.of(GroupBug.values())
+                Stream.of(StoryBug.values())
                         .map(bug -> trial(bug.name(), List.of(bug.bug()), bug.testClass(), bug.story(), "Assertion")),
                 Stream.of(SweepBug.values()).map(bug -> trial(bug.name(), bug.parts(), "sim.sweep.SweepTest",
                         SweepBug.STORY, "Assertion")))

@@ -38,7 +38,8 @@ class ClusterMetricsTest {
 
     @AutoClose
     private final SimulatedCluster cluster = ClusterDriver.simulated(7).roles("broker", "broker", "controller")
-            .config("replica.lag.time.max.ms", "1000").config("replica.fetch.max.bytes", "1024").start();
+            .config("replica.lag.time.max.ms", "1000").config("replica.fetch.max.bytes", "1024")
+            .config("seedlog.remote.storage.url", "s3://bucket").start();
 
     private double metric(int id, String name) {
         return cluster.node(id).metric(name);
