@@ -4,7 +4,6 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.simworld.SimObjectStore.RequestKind;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the result of the request
  */
 final class StoreExchange<T extends @Nullable Object> {
+    private static final long NANOS_PER_MS = 1_000_000;
     private static final long MIN_LATENCY_NANOS = 500_000;
     private static final long MAX_LATENCY_NANOS = 10_000_000;
 
@@ -44,7 +44,7 @@ final class StoreExchange<T extends @Nullable Object> {
 
     /** Sends the request. {@code serve} runs at the store unless a fault prevents it, and must respond. */
     void send(int timeoutMs, Consumer<StoreExchange<T>> serve) {
-        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        long timeoutNanos = timeoutMs * NANOS_PER_MS;
         context.in(timeoutNanos, () -> deliverFailure(
                 new StoreError(StoreError.Kind.UNAVAILABLE, url, "no response within " + timeoutMs + " ms")));
         io.addOutput(() -> {

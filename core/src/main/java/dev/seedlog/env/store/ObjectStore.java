@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The objects below one location of a store, such as a prefix in an S3 bucket. Keys are relative to the location. They
  * consist of letters, digits, {@code .}, {@code _} and {@code -}, with {@code /} between their parts. A request for
- * another key is rejected, and listings leave such objects out ({@link ObjectKeys}). No key may be the folder of another.
+ * another key is rejected, and listings leave such objects out ({@link ObjectKeys}). No key may be the folder of
+ * another.
  *
  * <p>No call blocks. Each result arrives exactly once, in a later turn of the calling shard; a request that gets no
  * response fails after {@link ObjectStoreConfig#timeoutMs()}. Reads and listings see all writes that have succeeded.
