@@ -61,7 +61,7 @@ public final class RealNode implements AutoCloseable {
         this.options = options;
         this.listener = listener;
         this.services = new NodeServices(new DiskLanes(options.name(), options.flushThreads()), new OpenFiles(),
-                new NetworkServices(options.name()));
+                new NetworkServices(options.name(), options.fileAccess()));
         this.loops = new ShardLoop[options.shards()];
         this.threads = new Thread[options.shards()];
         this.running = new CountDownLatch(options.shards());

@@ -46,7 +46,7 @@ final class ShardObjectStore implements ObjectStore {
 
     @Override
     public void put(String key, BufferSlice content, PutCondition condition, StoreDone<String> done) {
-        sendForObject(RequestKind.PUT, key, done, exchange -> {
+        send(RequestKind.PUT, key, done, exchange -> {
             if (holds(condition, store.find(exchange.url())) || exchange.isHitBy(StoreFault.IGNORED_CONDITION)) {
                 exchange.succeed(store.writeFor(node, exchange.url(), content.toByteArray()));
             } else {
@@ -81,7 +81,7 @@ final class ShardObjectStore implements ObjectStore {
         if (position < 0 || maxBytes < 1) {
             throw new IllegalArgumentException("cannot get " + maxBytes + " bytes at " + position + " of " + key);
         }
-        sendForObject(RequestKind.GET, key, done, exchange -> {
+        send(RequestKind.GET, key, done, exchange -> {
             StoredObject object = store.find(exchange.url());
             if (object == null) {
                 exchange.fail(StoreError.Kind.NOT_FOUND, "there is no such object");
@@ -114,7 +114,7 @@ final class ShardObjectStore implements ObjectStore {
 
     @Override
     public void delete(String key, StoreDone<@Nullable Void> done) {
-        this.<@Nullable Void>sendForObject(RequestKind.DELETE, key, done, exchange -> {
+        this.<@Nullable Void>send(RequestKind.DELETE, key, done, exchange -> {
             store.deleteFor(node, exchange.url());
             exchange.succeed(null);
         });
@@ -124,18 +124,15 @@ final class ShardObjectStore implements ObjectStore {
         return config.url() + "/" + key;
     }
 
-    private <T extends @Nullable Object> void sendForObject(RequestKind kind, String key, StoreDone<T> done,
-            Consumer<StoreExchange<T>> serve) {
-        if (ObjectKeys.isValid(key)) {
-            send(kind, key, done, serve);
-        } else {
-            io.addOutput(() -> io.addInput(() -> done.onFailure(ObjectKeys.invalid(urlOf(key)))));
-        }
-    }
-
     private <T extends @Nullable Object> void send(RequestKind kind, String keyOrPrefix, StoreDone<T> done,
             Consumer<StoreExchange<T>> serve) {
-        new StoreExchange<T>(store, io, kind, urlOf(keyOrPrefix), done).send(config.timeoutMs(), serve);
+        String url = urlOf(keyOrPrefix);
+        boolean isPrefix = kind == RequestKind.LIST || kind == RequestKind.ABORT;
+        if (isPrefix ? ObjectKeys.isValidPrefix(keyOrPrefix) : ObjectKeys.isValid(keyOrPrefix)) {
+            new StoreExchange<T>(store, io, kind, url, done).send(config.timeoutMs(), serve);
+        } else {
+            io.addOutput(() -> io.addInput(() -> done.onFailure(ObjectKeys.invalid(url))));
+        }
     }
 
     /** An upload that throws if its caller breaks the rules of {@link ObjectUpload}. */
@@ -182,7 +179,7 @@ final class ShardObjectStore implements ObjectStore {
         }
 
         private void sendPart(RequestKind kind, BufferSlice part, StoreDone<@Nullable Void> done) {
-            ShardObjectStore.this.<@Nullable Void>sendForObject(kind, key, done, exchange -> {
+            ShardObjectStore.this.<@Nullable Void>send(kind, key, done, exchange -> {
                 if (!store.addPart(parts, part.toByteArray())) {
                     exchange.fail(StoreError.Kind.NOT_FOUND, "the upload was aborted");
                     return;

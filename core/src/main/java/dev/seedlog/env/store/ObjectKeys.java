@@ -19,6 +19,11 @@ public final class ObjectKeys {
         return true;
     }
 
+    /** Whether a valid key can begin with this text. */
+    public static boolean isValidPrefix(String prefix) {
+        return isValid(prefix + "x");
+    }
+
     /** The error of a request whose key is not valid. */
     public static StoreError invalid(String url) {
         return new StoreError(StoreError.Kind.REJECTED, url, "this is not a valid key");

@@ -200,6 +200,8 @@ public abstract class ObjectStoreContract extends WorldTest {
             assertFails(StoreError.Kind.REJECTED, client.delete(key));
             assertFails(StoreError.Kind.REJECTED, client.complete(client.store().upload(key), ONE));
         }
+        assertFails(StoreError.Kind.REJECTED, client.list("../", ""));
+        assertFails(StoreError.Kind.REJECTED, client.abortUploads("../"));
     }
 
     @Test

@@ -10,12 +10,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /** Converts exceptions of the JDK to disk errors. */
-final class DiskErrors {
+public final class DiskErrors {
 
     private DiskErrors() {
     }
 
-    static DiskException of(String path, String tried, IOException failure) {
+    public static DiskException of(String path, String tried, IOException failure) {
         return new DiskException(kindOf(failure), path, tried + " failed (" + reasonOf(failure) + ")", failure);
     }
 
@@ -28,7 +28,7 @@ final class DiskErrors {
      * The error of a failed write. The system's messages depend on the locale, so a full disk is detected by its free
      * space.
      */
-    static DiskException ofWrite(String path, int sizeBytes, IOException failure) {
+    public static DiskException ofWrite(String path, int sizeBytes, IOException failure) {
         Kind kind = kindOf(failure);
         if (kind == Kind.IO_ERROR && new File(path).getUsableSpace() < sizeBytes) {
             kind = Kind.NO_SPACE;

@@ -45,7 +45,7 @@ public enum FileAccess {
     }
 
     /** Opens a file, which the options may create. */
-    FileChannel open(Path file, Set<? extends OpenOption> options) throws IOException {
+    public FileChannel open(Path file, Set<? extends OpenOption> options) throws IOException {
         return FileChannel.open(file, options, ifSupported(file, ofFile));
     }
 

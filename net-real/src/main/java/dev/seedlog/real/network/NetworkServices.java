@@ -1,5 +1,7 @@
 package dev.seedlog.real.network;
 
+import dev.seedlog.real.disk.FileAccess;
+import dev.seedlog.real.store.ObjectStores;
 import dev.seedlog.real.tls.TlsContexts;
 
 /** The network objects that the shards of a node share. */
@@ -9,12 +11,14 @@ public final class NetworkServices {
     private final Documents documents;
     private final SharedListeners listeners = new SharedListeners();
     private final TlsContexts tls;
+    private final ObjectStores stores;
 
     /** Creates them. Their threads start with the first use. */
-    public NetworkServices(String nodeName) {
+    public NetworkServices(String nodeName, FileAccess fileAccess) {
         names = new HostNames(nodeName);
         documents = new Documents(nodeName);
         tls = new TlsContexts(nodeName);
+        stores = new ObjectStores(nodeName, fileAccess);
     }
 
     HostNames names() {
@@ -33,11 +37,16 @@ public final class NetworkServices {
         return tls;
     }
 
+    ObjectStores stores() {
+        return stores;
+    }
+
     /** Stops the threads, and closes connections that no shard has taken. */
     public void stop() {
         names.stop();
         documents.stop();
         listeners.closeAll();
         tls.stop();
+        stores.stop();
     }
 }

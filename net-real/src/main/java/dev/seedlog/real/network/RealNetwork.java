@@ -2,6 +2,7 @@ package dev.seedlog.real.network;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.DocumentAddress;
+import dev.seedlog.base.config.ObjectStoreConfig;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.env.Acceptor;
 import dev.seedlog.env.Connection;
@@ -10,6 +11,8 @@ import dev.seedlog.env.DocumentHandler;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.env.store.ObjectStore;
+import dev.seedlog.real.store.RealObjectStore;
 import dev.seedlog.real.tls.TlsContext;
 import dev.seedlog.real.tls.TlsContexts;
 import java.io.IOException;
@@ -108,6 +111,11 @@ public final class RealNetwork implements Network {
     @Override
     public void post(DocumentAddress address, String authorization, String form, DocumentHandler handler) {
         documents.post(address, authorization, form, sockets.inbox(), handler);
+    }
+
+    @Override
+    public ObjectStore objectStore(ObjectStoreConfig config) {
+        return new RealObjectStore(sockets.services().stores(), config, sockets.inbox(), sockets.timers());
     }
 
     @Override

@@ -1,0 +1,84 @@
+package dev.seedlog.real.store;
+
+import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.real.base.HelperThreads;
+import dev.seedlog.real.disk.FileAccess;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadPoolExecutor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The object stores of a node, and the threads that call them. Reads, uploads and other writes have separate threads,
+ * so that slow requests of one kind do not delay the others. Threads only exist while there are requests.
+ */
+public final class ObjectStores {
+    private static final String FILE_SCHEME = "file://";
+    private static final int READ_THREADS = 16;
+    private static final int UPLOAD_THREADS = 8;
+    private static final int WRITE_THREADS = 8;
+
+    private final FileAccess fileAccess;
+    private final ThreadPoolExecutor reads;
+    private final ThreadPoolExecutor uploads;
+    private final ThreadPoolExecutor writes;
+    private final Map<String, DirectoryStore> directories = new ConcurrentHashMap<>();
+    private volatile @Nullable S3Provider s3;
+
+    public ObjectStores(String nodeName, FileAccess fileAccess) {
+        this.fileAccess = fileAccess;
+        this.reads = HelperThreads.pool(nodeName + "-store-read", READ_THREADS);
+        this.uploads = HelperThreads.pool(nodeName + "-store-upload", UPLOAD_THREADS);
+        this.writes = HelperThreads.pool(nodeName + "-store-write", WRITE_THREADS);
+    }
+
+    ThreadPoolExecutor reads() {
+        return reads;
+    }
+
+    ThreadPoolExecutor uploads() {
+        return uploads;
+    }
+
+    ThreadPoolExecutor writes() {
+        return writes;
+    }
+
+    /** The store at a location; on a helper thread. */
+    BlockingStore open(ObjectStoreConfig config) {
+        if (config.url().startsWith(FILE_SCHEME + "/")) {
+            return directories.computeIfAbsent(config.url(),
+                    url -> new DirectoryStore(Path.of(url.substring(FILE_SCHEME.length())), fileAccess));
+        }
+        if (!config.url().startsWith("s3://")) {
+            throw new StoreException(StoreError.Kind.REJECTED, "a location begins with s3:// or file:///");
+        }
+        S3Provider provider = s3Provider();
+        // The SDK looks for its services, such as the HTTP client for STS, with this loader.
+        Thread.currentThread().setContextClassLoader(provider.getClass().getClassLoader());
+        return provider.open(config);
+    }
+
+    private synchronized S3Provider s3Provider() {
+        S3Provider provider = s3;
+        if (provider == null) {
+            provider = S3Module.newProvider();
+            s3 = provider;
+        }
+        return provider;
+    }
+
+    /** Drops the queued requests and interrupts the running ones, without waiting. */
+    public void stop() {
+        for (ThreadPoolExecutor threads : List.of(reads, uploads, writes)) {
+            threads.shutdownNow();
+        }
+        S3Provider provider = s3;
+        if (provider != null) {
+            provider.close();
+        }
+    }
+}

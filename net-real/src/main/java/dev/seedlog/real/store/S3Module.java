@@ -1,0 +1,53 @@
+package dev.seedlog.real.store;
+
+import dev.seedlog.env.store.StoreError;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads {@code seedlog-s3} and the AWS SDK. A program that embeds a node has them on its class path. The launcher names
+ * their folder in the property {@code seedlog.s3.path} instead, so that a start does not have to open their jars.
+ */
+final class S3Module {
+    private static final String PATH_PROPERTY = "seedlog.s3.path";
+
+    /** The nodes of a JVM share the classes. */
+    private static @Nullable ClassLoader loader;
+
+    private S3Module() {
+    }
+
+    static S3Provider newProvider() {
+        return ServiceLoader.load(S3Provider.class, loader()).findFirst().orElseThrow(() -> new StoreException(
+                StoreError.Kind.REJECTED, "the S3 client is missing; add the dependency dev.seedlog:seedlog-s3"));
+    }
+
+    private static synchronized ClassLoader loader() {
+        if (loader == null) {
+            String folder = System.getProperty(PATH_PROPERTY);
+            ClassLoader own = S3Module.class.getClassLoader();
+            loader = folder == null ? own : new URLClassLoader("s3", jarsIn(Path.of(folder)), own);
+        }
+        return loader;
+    }
+
+    private static URL[] jarsIn(Path folder) {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
+            List<URL> urls = new ArrayList<>();
+            for (Path jar : jars) {
+                urls.add(jar.toUri().toURL());
+            }
+            return urls.toArray(new URL[0]);
+        } catch (IOException e) {
+            throw new StoreException(StoreError.Kind.REJECTED, "the S3 client cannot be loaded: " + e);
+        }
+    }
+}
