@@ -24,6 +24,7 @@
     <module>histories</module>
     <module>net-sim</module>
     <module>net-real</module>
+    <module>net-real/s3</module>
     <module>net-real/cli/picocli</module>
     <module>net-real/cli</module>
     <module>sim</module>

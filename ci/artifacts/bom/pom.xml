@@ -45,6 +45,11 @@
       </dependency>
       <dependency>
         <groupId>dev.seedlog</groupId>
+        <artifactId>seedlog-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.seedlog</groupId>
         <artifactId>seedlog-picocli</artifactId>
         <version>${project.version}</version>
       </dependency>

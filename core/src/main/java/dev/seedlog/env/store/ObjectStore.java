@@ -50,7 +50,8 @@ public interface ObjectStore {
     void get(String key, long position, int maxBytes, StoreDone<ObjectContent> done);
 
     /**
-     * Lists objects in the order of their keys.
+     * Lists objects. Those of one folder are in the order of their keys. The order of folders depends on the store:
+     * SeaweedFS has {@code a/x} before {@code a-b/x}, and S3 after it.
      *
      * @param prefix the beginning of the keys: empty, or ending with a slash
      * @param afterKey the last key of the previous page; empty for the first page

@@ -156,10 +156,12 @@ public abstract class ObjectStoreContract extends WorldTest {
     }
 
     @Test
-    void aListingHasTheOrderOfTheKeys() {
-        List<String> keys = List.of("B", "a-1/x", "a.b", "a/b/c", "a/d", "a0", "ab/c");
-        keys.forEach(key -> client.put(key, ONE).value());
-        assertEquals(keys, client.keys("", ""));
+    void aListingContinuesAfterAnyOfItsKeys() {
+        List<String> sorted = List.of("B", "a-1/x", "a.b", "a/b/c", "a/d", "a0", "ab/c");
+        sorted.forEach(key -> client.put(key, ONE).value());
+        List<String> keys = client.keys("", "");
+        assertEquals(sorted, keys.stream().sorted().toList());
+        assertEquals(List.of("B", "a.b", "a0"), keys.stream().filter(key -> !key.contains("/")).toList());
         assertEquals(List.of("a/b/c", "a/d"), client.keys("a/", ""));
         assertEquals(List.of(new ListedObject("a/d", 100)), client.list("a/", "a/b/c").value());
         assertEquals(List.of(), client.keys("c/", ""));

@@ -1,0 +1,107 @@
+package dev.seedlog.real.s3;
+
+import dev.seedlog.real.store.BlockingStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.ProtocolException;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SdkHttpResponse;
+
+/**
+ * Sends the SDK's requests by the JDK's {@link HttpURLConnection}, with large writes. The SDK's own client for it makes
+ * a system call for each 8 KiB of a body, so that uploads take half as much CPU time again.
+ */
+final class BulkHttpClient implements SdkHttpClient {
+    private final int timeoutMs;
+
+    BulkHttpClient(int timeoutMs) {
+        this.timeoutMs = timeoutMs;
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+        try {
+            return new Exchange((HttpURLConnection) request.httpRequest().getUri().toURL().openConnection(), request);
+        } catch (IOException e) {
+            throw S3Errors.of(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        // The JDK owns the idle connections, and closes them after some seconds.
+    }
+
+    /** A request and its response. The SDK aborts it from another thread at its timeout. */
+    private final class Exchange implements ExecutableHttpRequest {
+        private final HttpURLConnection connection;
+        private final HttpExecuteRequest request;
+
+        private Exchange(HttpURLConnection connection, HttpExecuteRequest request) {
+            this.connection = connection;
+            this.request = request;
+        }
+
+        @Override
+        public HttpExecuteResponse call() throws IOException {
+            SdkHttpRequest head = request.httpRequest();
+            connection.setConnectTimeout(timeoutMs);
+            connection.setReadTimeout(timeoutMs);
+            connection.setInstanceFollowRedirects(false);
+            connection.setRequestMethod(head.method().name());
+            connection.setRequestProperty("Accept", "*/*");
+            head.forEachHeader((name, values) -> connection.setRequestProperty(name, String.join(",", values)));
+            if (head.method() == SdkHttpMethod.PUT || head.method() == SdkHttpMethod.POST) {
+                // With a fixed length, the JDK neither buffers the body nor repeats the request.
+                connection.setFixedLengthStreamingMode(
+                        Long.parseLong(head.firstMatchingHeader("Content-Length").orElse("0")));
+                connection.setDoOutput(true);
+                try {
+                    send(request.contentStreamProvider().orElse(InputStream::nullInputStream));
+                } catch (ProtocolException e) {
+                    // The store has sent an error in place of "100 Continue". The JDK drops its body.
+                    return HttpExecuteResponse.builder().response(responseHead()).build();
+                }
+            }
+            SdkHttpResponse response = responseHead();
+            InputStream body = response.statusCode() < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream()
+                    : connection.getErrorStream();
+            return HttpExecuteResponse.builder().response(response)
+                    .responseBody(body == null ? null : AbortableInputStream.create(body, this)).build();
+        }
+
+        private void send(ContentStreamProvider body) throws IOException {
+            try (InputStream in = body.newStream(); OutputStream out = connection.getOutputStream()) {
+                byte[] piece = new byte[BlockingStore.MAX_IO_BYTES];
+                for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+                    out.write(piece, 0, length);
+                }
+            }
+        }
+
+        private SdkHttpResponse responseHead() throws IOException {
+            SdkHttpResponse.Builder response = SdkHttpResponse.builder().statusCode(connection.getResponseCode());
+            connection.getHeaderFields().forEach((name, values) -> {
+                // The status line has no name.
+                if (name != null) {
+                    response.putHeader(name, values);
+                }
+            });
+            return response.build();
+        }
+
+        @Override
+        public void abort() {
+            connection.disconnect();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.seedlog.real.s3;
+
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.real.store.StoreException;
+import java.net.HttpURLConnection;
+import java.util.Objects;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+
+/** Converts the exceptions of the SDK to errors of one line. */
+final class S3Errors {
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int INSUFFICIENT_STORAGE = 507;
+
+    private S3Errors() {
+    }
+
+    static StoreException of(Exception failure) {
+        Throwable cause = failure;
+        while (!(cause instanceof StoreException || cause instanceof AwsServiceException) && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        if (cause instanceof StoreException own) {
+            return own;
+        }
+        if (cause instanceof AwsServiceException response) {
+            return ofResponse(response);
+        }
+        return new StoreException(StoreError.Kind.UNAVAILABLE, "the store cannot be reached ("
+                + cause.getClass().getSimpleName() + ": " + oneLine(String.valueOf(cause.getMessage())) + ")");
+    }
+
+    private static StoreException ofResponse(AwsServiceException response) {
+        AwsErrorDetails details = Objects.requireNonNullElse(response.awsErrorDetails(),
+                AwsErrorDetails.builder().build());
+        String code = Objects.requireNonNullElse(details.errorCode(), "");
+        String source = " (" + oneLine("HTTP " + response.statusCode() + " " + code) + ")";
+        return switch (code) {
+            case "NoSuchKey" -> StoreException.noObject();
+            case "NoSuchUpload" -> StoreException.aborted();
+            case "PreconditionFailed", "ConditionalRequestConflict" -> StoreException.conditionFailed();
+            case "NoSuchBucket" -> rejected("the bucket does not exist; create it, or correct the URL" + source);
+            case "InvalidAccessKeyId" -> rejected("the store does not know the access key id" + source);
+            case "SignatureDoesNotMatch" -> rejected("the secret access key is wrong" + source);
+            case "PermanentRedirect", "AuthorizationHeaderMalformed" -> rejected(
+                    "the region is wrong; configure that of the bucket" + source + messageOf(details));
+            case "SlowDown" -> new StoreException(StoreError.Kind.THROTTLED,
+                    "the store asks for fewer requests" + source);
+            case "BadDigest", "IncompleteBody", "RequestTimeout" -> new StoreException(StoreError.Kind.UNAVAILABLE,
+                    "the request was damaged or delayed on its way" + source);
+            default -> ofStatus(response.statusCode(), source + messageOf(details));
+        };
+    }
+
+    /** A 404 without a code may come from a proxy or a wrong endpoint, so it does not prove a missing object. */
+    private static StoreException ofStatus(int status, String details) {
+        if (status == HttpURLConnection.HTTP_PRECON_FAILED) {
+            return StoreException.conditionFailed();
+        }
+        if (status == HttpURLConnection.HTTP_FORBIDDEN) {
+            return rejected("access is denied; check the bucket, the access key and its permissions" + details);
+        }
+        if (status == TOO_MANY_REQUESTS) {
+            return new StoreException(StoreError.Kind.THROTTLED, "the store asks for fewer requests" + details);
+        }
+        if (status == INSUFFICIENT_STORAGE) {
+            return rejected("the store is full" + details);
+        }
+        if (status == HttpURLConnection.HTTP_NOT_IMPLEMENTED
+                || status >= HttpURLConnection.HTTP_MULT_CHOICE && status < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+            return rejected("the store rejects the request" + details);
+        }
+        return new StoreException(StoreError.Kind.UNAVAILABLE, "the store has failed" + details);
+    }
+
+    private static StoreException rejected(String reason) {
+        return new StoreException(StoreError.Kind.REJECTED, reason);
+    }
+
+    private static String messageOf(AwsErrorDetails details) {
+        return details.errorMessage() == null ? "" : ": " + oneLine(details.errorMessage());
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+    }
+}
