@@ -70,9 +70,9 @@ final class ShardObjectStore implements ObjectStore {
 
     @Override
     public void abortUploads(String prefix, StoreDone<@Nullable Void> done) {
-        this.<@Nullable Void>send(RequestKind.ABORT, prefix, done, exchange -> {
+        send(RequestKind.ABORT, prefix, StoreDone.withoutResult(done), exchange -> {
             store.abortUploads(exchange.url());
-            exchange.succeed(null);
+            exchange.succeed(true);
         });
     }
 
@@ -114,9 +114,9 @@ final class ShardObjectStore implements ObjectStore {
 
     @Override
     public void delete(String key, StoreDone<@Nullable Void> done) {
-        this.<@Nullable Void>send(RequestKind.DELETE, key, done, exchange -> {
+        send(RequestKind.DELETE, key, StoreDone.withoutResult(done), exchange -> {
             store.deleteFor(node, exchange.url());
-            exchange.succeed(null);
+            exchange.succeed(true);
         });
     }
 
@@ -124,7 +124,7 @@ final class ShardObjectStore implements ObjectStore {
         return config.url() + "/" + key;
     }
 
-    private <T extends @Nullable Object> void send(RequestKind kind, String keyOrPrefix, StoreDone<T> done,
+    private <T> void send(RequestKind kind, String keyOrPrefix, StoreDone<T> done,
             Consumer<StoreExchange<T>> serve) {
         String url = urlOf(keyOrPrefix);
         boolean isPrefix = kind == RequestKind.LIST || kind == RequestKind.ABORT;
@@ -152,9 +152,9 @@ final class ShardObjectStore implements ObjectStore {
         public void append(BufferSlice part, StoreDone<@Nullable Void> done) {
             begin(part, minPartBytes());
             hasParts = true;
-            sendPart(RequestKind.PART, part, StoreDone.<@Nullable Void>of(nothing -> {
+            sendPart(RequestKind.PART, part, StoreDone.of(result -> {
                 canSend = !isAborted;
-                done.onSuccess(null);
+                StoreDone.withoutResult(done).onSuccess(result);
             }, done::onFailure));
         }
 
@@ -162,9 +162,9 @@ final class ShardObjectStore implements ObjectStore {
         public void complete(BufferSlice lastPart, StoreDone<@Nullable Void> done) {
             begin(lastPart, 1);
             if (hasParts) {
-                sendPart(RequestKind.COMPLETE, lastPart, done);
+                sendPart(RequestKind.COMPLETE, lastPart, StoreDone.withoutResult(done));
             } else {
-                put(key, lastPart, PutCondition.NONE, StoreDone.of(version -> done.onSuccess(null), done::onFailure));
+                put(key, lastPart, PutCondition.NONE, StoreDone.withoutResult(done));
             }
         }
 
@@ -178,8 +178,8 @@ final class ShardObjectStore implements ObjectStore {
             canSend = false;
         }
 
-        private void sendPart(RequestKind kind, BufferSlice part, StoreDone<@Nullable Void> done) {
-            ShardObjectStore.this.<@Nullable Void>send(kind, key, done, exchange -> {
+        private void sendPart(RequestKind kind, BufferSlice part, StoreDone<Boolean> done) {
+            send(kind, key, done, exchange -> {
                 if (!store.addPart(parts, part.toByteArray())) {
                     exchange.fail(StoreError.Kind.NOT_FOUND, "the upload was aborted");
                     return;
@@ -187,7 +187,7 @@ final class ShardObjectStore implements ObjectStore {
                 if (kind == RequestKind.COMPLETE) {
                     store.completeFor(node, parts);
                 }
-                exchange.succeed(null);
+                exchange.succeed(true);
             });
         }
 
@@ -196,11 +196,10 @@ final class ShardObjectStore implements ObjectStore {
             canSend = false;
             isAborted = true;
             if (hasParts) {
-                ShardObjectStore.this.<@Nullable Void>send(RequestKind.ABORT, key,
-                        StoreDone.<@Nullable Void>of(nothing -> {}, error -> {}), exchange -> {
-                            store.abort(parts);
-                            exchange.succeed(null);
-                        });
+                send(RequestKind.ABORT, key, StoreDone.of(result -> {}, error -> {}), exchange -> {
+                    store.abort(parts);
+                    exchange.succeed(true);
+                });
             }
         }
     }

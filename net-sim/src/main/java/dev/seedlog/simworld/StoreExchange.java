@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result of the request
  */
-final class StoreExchange<T extends @Nullable Object> {
+final class StoreExchange<T> {
     private static final long NANOS_PER_MS = 1_000_000;
     private static final long MIN_LATENCY_NANOS = 500_000;
     private static final long MAX_LATENCY_NANOS = 10_000_000;

@@ -27,4 +27,10 @@ public interface StoreDone<T extends @Nullable Object> {
             }
         };
     }
+
+    /** Reports any result as a success without a result. */
+    @SuppressWarnings("NullAway") // It does not see that a type argument is nullable.
+    static <T> StoreDone<T> withoutResult(StoreDone<@Nullable Void> done) {
+        return of(result -> done.onSuccess(null), done::onFailure);
+    }
 }

@@ -84,7 +84,7 @@ public final class RealObjectStore implements ObjectStore {
 
     private void sendCommand(ThreadPoolExecutor threads, String key, boolean isValid, StoreDone<@Nullable Void> done,
             Consumer<BlockingStore> call) {
-        send(threads, key, isValid, StoreDone.<Boolean>of(ok -> done.onSuccess(null), done::onFailure), store -> {
+        send(threads, key, isValid, StoreDone.withoutResult(done), store -> {
             call.accept(store);
             return true;
         });

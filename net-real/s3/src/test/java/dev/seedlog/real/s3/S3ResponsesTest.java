@@ -94,10 +94,15 @@ class S3ResponsesTest {
 
     @Test
     void requestsShareAConnection() {
-        respond(200, "abc", 0);
+        ByteBuffer part = ByteBuffer.allocate(2 << 20);
         for (int i = 0; i < 5; i++) {
+            respond(200, "abc", 0);
             store.get("a", 0, 100);
+            server.removeContext("/");
+            respond(200, "", 0);
             store.put("a", CONTENT, PutCondition.NONE);
+            store.put("a", part, PutCondition.NONE);
+            server.removeContext("/");
         }
         // The JDK closes a connection that is idle for five seconds.
         assertTrue(connections.size() < 5, connections.toString());
