@@ -2,11 +2,14 @@ package dev.seedlog.log;
 
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.LogReader.Purpose;
 import dev.seedlog.log.config.TieringConfig;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
 import dev.seedlog.record.BatchCursor;
@@ -85,8 +88,9 @@ public final class LocalTier {
     }
 
     /**
-     * The end of the oldest segments that are beyond {@code log.local.retention.ms} or {@code log.local.retention.bytes},
-     * or the topic's own limits; 0 if there is none. An expired active segment is rolled, so that it can be uploaded.
+     * The end of the oldest segments that are beyond {@code log.local.retention.ms} or {@code
+     * log.local.retention.bytes}, or the topic's own limits; 0 if there is none. An expired active segment is rolled,
+     * so that it can be uploaded.
      */
     public long expireSegments() {
         LogState state = log.state();
@@ -108,6 +112,42 @@ public final class LocalTier {
             surplusBytes -= segment.sizeBytes();
         }
         return count == 0 ? 0 : segments.get(count).baseOffset();
+    }
+
+    /** The end of the last segment below a limit that has damage, or gaps that were given up; 0 if there is none. */
+    public long damagedEnd(long maxEndOffset) {
+        SegmentList segments = log.state().segments;
+        for (int number = segments.floor(maxEndOffset) - 1; number >= 0; number--) {
+            long endOffset = segments.get(number + 1).baseOffset();
+            if (segments.get(number).baseOffset() < log.gapsBelow()
+                    || !segments.get(number).damage().ranges().isEmpty()) {
+                return endOffset;
+            }
+        }
+        return 0;
+    }
+
+    /** Whether this replica has deleted records because an object store had them. */
+    public boolean reliesOnStore() {
+        return log.state().search(() -> log.state().context.disk().exists(markerPath()));
+    }
+
+    /** Sets {@link #reliesOnStore}. The next flush of the directory makes it durable. */
+    public void setReliesOnStore(boolean relies) {
+        LogContext context = log.state().context;
+        try {
+            if (relies && !reliesOnStore()) {
+                context.disk().open(markerPath(), OpenMode.CREATE).close();
+            } else if (!relies) {
+                SmallFiles.deleteIfExists(context.disk(), markerPath());
+            }
+        } catch (DiskException e) {
+            throw context.health().fail("writing " + markerPath(), e);
+        }
+    }
+
+    private String markerPath() {
+        return log.directory() + "/" + LogFileNames.TIERED;
     }
 
     /** Rolls the active segment if it has records, all of them committed. Returns whether it did. */

@@ -7,11 +7,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerConnections;
 import dev.seedlog.forwarding.BrokerRequests;
-import dev.seedlog.log.LogScrubber;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.SetAsideCleaner;
-import dev.seedlog.log.compaction.LogCleaner;
-import dev.seedlog.log.config.CleanerConfig;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.metadata.ConfigResource;
@@ -21,15 +17,11 @@ import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.DirectoryMoves;
-import dev.seedlog.replica.IsrChecks;
-import dev.seedlog.replica.IsrUpdates;
 import dev.seedlog.replica.LogDirectories;
-import dev.seedlog.replica.LogMaintenance;
 import dev.seedlog.replica.LogsRecovery;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaMetrics;
-import dev.seedlog.replica.ReplicaRepairs;
 import dev.seedlog.replica.ReplicaTiers;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
@@ -54,11 +46,7 @@ final class DataPlane {
     private final TieredStorage tiers;
     private final ReplicaMetrics metrics;
     private final LogsRecovery recovery;
-    private final LogMaintenance maintenance;
-    private final IsrChecks isrChecks;
-    private final LogCleaner cleaner;
-    private final SetAsideCleaner setAside;
-    private final ReplicaRepairs repairs;
+    private final BackgroundTasks tasks;
     private final EffectiveBrokerConfigs brokerConfigs;
     private final BrokerLogins logins;
     private final ReplicationThrottles throttles;
@@ -90,35 +78,14 @@ final class DataPlane {
         producers.countIn(this::producerStates);
         metrics = new ReplicaMetrics(replicas, config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS),
                 config.config().getInt(BrokerConfigKeys.TRANSACTION_MAX_TIMEOUT_MS));
-        isrChecks = new IsrChecks(replicas, replication.lagNanos(), env.timers());
         recovery = new LogsRecovery(all, configs, replicas, env.timers(), () -> {
             replicas.recovered(this.recovery());
             onRecovered.run();
         });
-        maintenance = new LogMaintenance(replicas,
-                config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
-                config.config().getInt(BrokerConfigKeys.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS), env.timers());
-        cleaner = new LogCleaner(env, codecs, turns.sliceWork(), replicas::compactableLogs,
-                CleanerConfig.of(config.config(), owners.count()));
-        LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
-                (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / owners.count(),
-                config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
-        setAside = new SetAsideCleaner(env, replicas::compactableLogs,
-                env.shards().self() == 0 ? directories.stream().map(LogStore::path).toList() : List.of(),
-                config.config().getLong(BrokerConfigKeys.SEEDLOG_SET_ASIDE_MAX_BYTES));
-        IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
-                controller);
-        repairs = new ReplicaRepairs(env, config.nodeId(), replicas, replication.following(), resignations, scrubber,
-                this::onRepaired);
-        replicas.repairWith(repairs);
+        tasks = new BackgroundTasks(env, config, replicas, replication, codecs, turns.sliceWork(), controller);
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
-    }
-
-    private void onRepaired(PartitionLog log) {
-        cleaner.onRepaired(log);
-        setAside.onRepaired();
     }
 
     /** An estimate of the heap that the replicas, their producer ids and their remote records take. */
@@ -129,7 +96,7 @@ final class DataPlane {
 
     /** The shard's part of the broker's set-aside bytes. */
     long setAsideBytes() {
-        return setAside.sizeBytes();
+        return tasks.setAsideBytes();
     }
 
     BrokerLogins logins() {
@@ -155,11 +122,7 @@ final class DataPlane {
         tiers.start(clusterId);
         throttles.start(image);
         replicas.start(image);
-        maintenance.start();
-        isrChecks.start();
-        cleaner.start();
-        repairs.start();
-        setAside.start();
+        tasks.start();
     }
 
     /** Applies a metadata change. */
@@ -175,7 +138,7 @@ final class DataPlane {
     /** Applies dynamic configurations. */
     private void configure(MetadataImage image) {
         Config config = brokerConfigs.of(image.configs());
-        cleaner.settings(CleanerConfig.of(config, owners.count()));
+        tasks.configure(config);
         logins.configure(config);
         verifier.configure(config);
         throttles.configure(config);
@@ -213,10 +176,8 @@ final class DataPlane {
         metrics.report(report);
         throttles.report(report);
         tiers.report(report);
-        repairs.report(report);
-        setAside.report(report);
+        tasks.report(report);
         verifier.report(report);
-        cleaner.report(report, replicas.directories().all().stream().map(LogStore::path).toList());
     }
 
     /** The mapping of partitions to shards. */
@@ -227,11 +188,7 @@ final class DataPlane {
     /** Ends all leaderships without closing the logs, which happens next. */
     void stop() {
         recovery.stop();
-        maintenance.stop();
-        isrChecks.stop();
-        cleaner.stop();
-        repairs.stop();
-        setAside.stop();
+        tasks.stop();
         turns.stop();
         tiers.stop();
         replicas.stop();

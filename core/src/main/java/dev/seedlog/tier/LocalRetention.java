@@ -41,7 +41,7 @@ final class LocalRetention {
 
     /** Begins a check, unless one is running. */
     void advance() {
-        long expiredEnd = tier.local.isUsable() ? tier.local.expireSegments() : 0;
+        long expiredEnd = tier.local.isUsable() ? expiredEnd() : 0;
         if (isRunning || !mayDeleteBelow(expiredEnd)) {
             return;
         }
@@ -58,6 +58,13 @@ final class LocalRetention {
                 steps.retry(error, this::end);
             }
         }));
+    }
+
+    /** An only replica has no leader to repair it. So it deletes damaged segments early, and serves their uploads. */
+    private long expiredEnd() {
+        RemoteSegments claimed = tier.claimedSegments();
+        return Math.max(tier.local.expireSegments(),
+                claimed != null && tier.isOnlyReplica() ? tier.local.damagedEnd(claimed.endOffset()) : 0);
     }
 
     private boolean mayDeleteBelow(long offset) {
@@ -85,7 +92,7 @@ final class LocalRetention {
         if (!tier.local.isUsable()) {
             return 0;
         }
-        long endOffset = tier.local.segmentBaseOf(Math.min(Math.min(maxOffset, tier.local.expireSegments()),
+        long endOffset = tier.local.segmentBaseOf(Math.min(Math.min(maxOffset, expiredEnd()),
                 Math.min(uploaded.endOffset(), tier.log.highWatermark())));
         return Lineage.endsWith(tier.log, endOffset, uploaded.epochOf(endOffset - 1)) ? endOffset : 0;
     }
@@ -107,6 +114,7 @@ final class LocalRetention {
             tier.context.env.probes().hit("tier.local.deleted");
             tier.context.env.probes().report(LOG,
                     new TierEvent.DeletedLocally(tier.log.partition(), tier.log.logStartOffset(), offset - 1));
+            tier.local.setReliesOnStore(true);
             tier.deleteLocallyBefore(offset, DeletionCause.UPLOADED);
         }
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.PutCondition;
@@ -34,6 +35,7 @@ final class ManifestOwner {
     private final boolean isDisabled;
     private final Runnable onChanged;
     private final TaskSteps steps;
+    private final Probes probes;
     /** The stored manifest after it was fitted to the log; null until then, and while a later leader has it. */
     private @Nullable PartitionManifest current;
     private PutCondition unchanged = PutCondition.IF_ABSENT;
@@ -58,6 +60,7 @@ final class ManifestOwner {
         this.isDisabled = isDisabled;
         this.onChanged = onChanged;
         this.steps = new TaskSteps(tier.context, "update a manifest");
+        this.probes = tier.context.env.probes();
     }
 
     /** The manifest for reads; null if it is not known. */
@@ -151,7 +154,7 @@ final class ManifestOwner {
     }
 
     private void onFenced(int laterEpoch) {
-        tier.context.env.probes().hit("tier.manifest.fenced");
+        probes.hit("tier.manifest.fenced");
         isClaimed = false;
         current = null;
         onChanged.run();
@@ -167,7 +170,8 @@ final class ManifestOwner {
         long agreedEnd = Lineage.agreedEnd(tier.log, stored);
         RemoteSegments listed = stored.segments();
         if (agreedEnd < listed.endOffset() && !listed.all().isEmpty()) {
-            report("tier.manifest.cut", new TierEvent.CutManifest(tier.log.partition(),
+            probes.hit("tier.manifest.cut");
+            probes.report(LOG, new TierEvent.CutManifest(tier.log.partition(),
                     Math.max(agreedEnd, listed.startOffset()), listed.endOffset() - 1, tier.objects.url()));
         }
         RemoteSegments agreed = listed.cutAt(agreedEnd).startingAt(tier.minStartOffset());
@@ -190,9 +194,14 @@ final class ManifestOwner {
             return;
         }
         new ManifestRebuild(tier, steps, stored == null ? RemoteSegments.emptyAt(0) : stored.segments(), found -> {
+            boolean isEmpty = stored == null && found.maxLeaderEpoch() < 0 && !found.isRestored();
             if (found.maxLeaderEpoch() > leaderEpoch) {
                 onFenced(found.maxLeaderEpoch());
-            } else if (found.maxLeaderEpoch() < 0 && !found.isRestored() && stored == null && tier.isRestored()) {
+            } else if (isEmpty && tier.expectsObjects()) {
+                steps.retry(new StoreError(StoreError.Kind.NOT_FOUND, url(), "it is lost with all segments, although"
+                        + " this broker has deleted uploaded records; check seedlog.remote.storage.url. If the objects"
+                        + " are lost, turn tiered storage off for the topic, and on again"), this::read);
+            } else if (isEmpty && tier.isRestored()) {
                 steps.retry(new StoreError(StoreError.Kind.NOT_FOUND, tier.objects.url() + "/" + BucketLayout.RESTORED,
                         "the topic waits for it; run seedlog tier restore again if that was interrupted"), this::read);
             } else {
@@ -207,11 +216,13 @@ final class ManifestOwner {
     private void onRebuilt(ManifestRebuild.Result found, @Nullable PartitionManifest stored, String reason) {
         RemoteSegments segments = found.segments();
         if (found.maxLeaderEpoch() >= 0) {
-            report("tier.manifest.rebuilt", new TierEvent.RebuiltManifest(tier.log.partition(), reason,
+            probes.hit("tier.manifest.rebuilt");
+            probes.report(LOG, new TierEvent.RebuiltManifest(tier.log.partition(), reason,
                     segments.startOffset(), segments.endOffset()));
         }
         if (found.hasObjectsBelow() && (stored == null || stored.setAsideBelow() < segments.startOffset())) {
-            report("tier.objects.set-aside",
+            probes.hit("tier.objects.set-aside");
+            probes.report(LOG,
                     new TierEvent.SetAsideObjects(tier.log.partition(), segments.startOffset(), tier.objects.url()));
         }
     }
@@ -266,7 +277,7 @@ final class ManifestOwner {
         tier.objects.store().put(tier.objects.key(BucketLayout.MANIFEST), BufferSlice.of(next.encode()), unchanged,
                 steps.then(version -> onWritten(next, published, version), error -> {
                     if (error.kind() == StoreError.Kind.CONDITION_FAILED) {
-                        tier.context.env.probes().hit("tier.manifest.conflict");
+                        probes.hit("tier.manifest.conflict");
                         isClaimed = false;
                         steps.retry(this::read);
                     } else {
@@ -280,18 +291,21 @@ final class ManifestOwner {
         RemoteSegments after = written.segments();
         TopicPartition partition = tier.log.partition();
         if (!wasClaimed && !isDisabled) {
-            report("tier.manifest.claimed",
+            probes.hit("tier.manifest.claimed");
+            probes.report(LOG,
                     new TierEvent.ClaimedManifest(partition, leaderEpoch, before.startOffset(), before.endOffset()));
         }
         if (after.startOffset() > before.startOffset()) {
-            report("tier.start.advanced", new TierEvent.AdvancedStart(partition, before.startOffset(),
+            probes.hit("tier.start.advanced");
+            probes.report(LOG, new TierEvent.AdvancedStart(partition, before.startOffset(),
                     after.startOffset() - 1, wantedStartReason));
         }
         if (published != null) {
             pending = null;
             RemoteSegment segment = published.all().get(0);
             if (after.lists(segment.name())) {
-                report("tier.segment.uploaded", new TierEvent.Uploaded(partition, segment.baseOffset(),
+                probes.hit("tier.segment.uploaded");
+                probes.report(LOG, new TierEvent.Uploaded(partition, segment.baseOffset(),
                         segment.endOffset() - 1, segment.sizeBytes()));
             }
         }
@@ -302,11 +316,6 @@ final class ManifestOwner {
         wasClaimed = true;
         onChanged.run();
         idle();
-    }
-
-    private void report(String probe, TierEvent event) {
-        tier.context.env.probes().hit(probe);
-        tier.context.env.probes().report(LOG, event);
     }
 
     private String url() {

@@ -13,6 +13,7 @@ import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.PartitionObjects;
@@ -63,7 +64,8 @@ final class PartitionTier implements RemoteLog {
         this.localRetention = new LocalRetention(this);
         this.reader = new RemoteReader(this);
         log.tiers().attach(isEnabled ? this : null);
-        ticks.runIn(Math.floorMod(context.random.nextLong(), context.settings.intervalNanos()), this::tick);
+        ticks.runIn(isEnabled ? Math.floorMod(context.random.nextLong(), context.settings.intervalNanos()) : 0,
+                this::tick);
     }
 
     /** Whether tiering is on. Otherwise it was turned off, and the leader deletes the objects. */
@@ -112,6 +114,9 @@ final class PartitionTier implements RemoteLog {
         if (isEnabled) {
             followManifest();
             localRetention.advance();
+        }
+        if (!isEnabled || knownStartOffset >= log.logStartOffset()) {
+            local.setReliesOnStore(false);
         }
         if (leader != null) {
             leader.tick();
@@ -165,6 +170,17 @@ final class PartitionTier implements RemoteLog {
     /** Whether the partition's first records are those of another topic. */
     boolean isRestored() {
         return log.config().tiering().restoredOffset(log.partition().partition()) > 0;
+    }
+
+    /** Whether records before the local log may be within retention, and were deleted here after their upload. */
+    boolean expectsObjects() {
+        return knownStartOffset < log.logStartOffset() && local.reliesOnStore();
+    }
+
+    boolean isOnlyReplica() {
+        PartitionImage partition =
+                context.metadata.image().topics().partition(log.topicId(), log.partition().partition());
+        return partition != null && partition.replicas().size() == 1;
     }
 
     TopicDescription describeTopic() {

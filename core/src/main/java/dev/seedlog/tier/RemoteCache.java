@@ -9,6 +9,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.tier.bucket.SegmentName;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,14 @@ final class RemoteCache<T> {
      * @param reader tells topics apart that were restored from the same segment
      * @param chunk the number of a chunk; 0 for an index
      */
-    record Key(long reader, SegmentName segment, int chunk) {
+    record Key(long reader, SegmentName segment, int chunk) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparingLong(Key::reader).thenComparing(Key::segment).thenComparingInt(Key::chunk);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
     }
 
     /**

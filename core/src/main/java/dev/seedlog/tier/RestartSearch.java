@@ -76,6 +76,9 @@ final class RestartSearch {
 
     private void succeed(ProducerSnapshot producers, int epochBefore) {
         tier.restartFailures = 0;
+        if (tier.local.isUsable()) {
+            tier.local.setReliesOnStore(true);
+        }
         done.accept(new RemoteLog.RestartPoint(producers, epochBefore));
     }
 

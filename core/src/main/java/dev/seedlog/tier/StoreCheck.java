@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whether this cluster may write to the store: no other cluster has claimed the location, and conditional
- * puts work. Until then nothing else is written or deleted. A failed check is repeated.
+ * puts work. Until then nothing else is written or deleted. The check is repeated after a failure, and at each
+ * sweep interval. An outage does not undo a check that has passed.
  */
 final class StoreCheck {
     private static final Logger LOG = LoggerFactory.getLogger(StoreCheck.class);
@@ -108,6 +109,7 @@ final class StoreCheck {
     }
 
     private void reject(String key, String reason) {
+        isPassed = false;
         context.env.probes().hit("tier.store.rejected");
         context.logFailure("tier any topic",
                 new StoreError(StoreError.Kind.REJECTED, context.store.url() + "/" + key, reason));
@@ -115,10 +117,11 @@ final class StoreCheck {
     }
 
     private void pass() {
-        isPassed = true;
-        steps.succeeded();
-        if (context.env.shards().self() == 0) {
+        if (!isPassed && context.env.shards().self() == 0) {
             LOG.info("Tiered storage: {} belongs to this cluster, and honors conditional writes", context.store.url());
         }
+        isPassed = true;
+        steps.succeeded();
+        steps.runIn(context.settings.sweepIntervalNanos(), this::readOwner);
     }
 }

@@ -105,7 +105,7 @@ public final class TieredStorage {
             if (topic == null) {
                 continue;
             }
-            if (tiers.keySet().stream().noneMatch(log -> log.partition().topic().equals(topic.name()))) {
+            if (delta.after().topics().topic(topic.name()) == null) {
                 context.metrics.removeTopic(topic.name());
             }
             if (hasStore && isFirstShard() && (isSet(before, topic, TopicConfigKeys.REMOTE_STORAGE_ENABLE)

@@ -6,8 +6,9 @@ import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentName;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.Comparator;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Uploads a leader's closed segments one after the other, and those again whose objects are missing or damaged. */
@@ -18,7 +19,7 @@ final class Uploader {
     private final Runnable onLeftovers;
     private final TaskSteps steps;
     private final Runnable retry;
-    private final Set<RemoteSegment> broken = new LinkedHashSet<>();
+    private final SortedSet<RemoteSegment> broken = new TreeSet<>(Comparator.comparing(RemoteSegment::name));
     private @Nullable SegmentUpload upload;
     private boolean isPaused = true;
     private boolean isBackingOff;
@@ -88,7 +89,7 @@ final class Uploader {
         broken.removeIf(segment -> !uploaded.lists(segment.name())
                 || Math.max(segment.baseOffset(), uploaded.startOffset()) < localStart);
         if (!broken.isEmpty()) {
-            RemoteSegment first = broken.iterator().next();
+            RemoteSegment first = broken.first();
             tier.context.env.probes().hit("tier.upload.repeated");
             return new UploadRange(Math.max(first.baseOffset(), uploaded.startOffset()), first.endOffset(),
                     first.sizeBytes());

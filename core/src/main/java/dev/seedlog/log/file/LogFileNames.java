@@ -46,6 +46,8 @@ public final class LogFileNames {
     /** The epoch of a log directory. Only Seedlog has this file. */
     public static final String EPOCH = ".seedlog_epoch";
     public static final String CUT = ".seedlog_cut";
+    /** Exists after a replica has deleted records that stay readable in an object store. */
+    public static final String TIERED = ".seedlog_tiered";
     /** The segments that a partition's log must have. Only Seedlog has this file. */
     public static final String SEGMENTS = ".seedlog_segments";
     /** Locked by the process that uses the directory. */

@@ -85,7 +85,7 @@ public final class PartitionObjects {
 
     /** Reads the index of a segment that a manifest lists. */
     public void readIndex(RemoteSegment segment, StoreDone<SegmentIndex> done) {
-        get(segment, BucketLayout.INDEX_SUFFIX, 0, segment.indexBytes() + 1, bytes -> {
+        get(segment, BucketLayout.INDEX_SUFFIX, 0, MAX_METADATA_BYTES, bytes -> {
             SegmentIndex index = SegmentIndex.decode(bytes);
             if (ObjectFormat.checksumIn(bytes) != segment.indexChecksum()) {
                 throw BadObjectException.damaged("it is not the index that the manifest lists");

@@ -24,7 +24,7 @@ public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedM
      * @throws BadObjectException if it is no index of this version
      */
     public static SegmentIndex decode(byte[] bytes) {
-        return ObjectFormat.INDEX.decode(bytes, in -> new SegmentIndex(SegmentName.read(in),
+        SegmentIndex index = ObjectFormat.INDEX.decode(bytes, in -> new SegmentIndex(SegmentName.read(in),
                 in.readInt64("log start offset"), in.readInt64("upload time"),
                 ObjectFormat.readList(in, () -> new Chunk(in.readInt64("position"), in.readInt32("size"),
                         in.readInt64("end offset"), in.readInt64("timestamp"), in.readInt32("checksum"))),
@@ -32,6 +32,11 @@ public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedM
                 ObjectFormat.readList(in, () -> new AbortedTransaction(in.readInt64("producer id"),
                         in.readInt64("first offset"), in.readInt64("last offset"), in.readInt64("stable offset"))),
                 requireNonNull(in.readBytes(true, false, "producers"))));
+        if (index.chunkOf(index.name.endOffset() - 1) == index.chunks.size()
+                || index.chunks.stream().anyMatch(chunk -> chunk.position() < 0 || chunk.sizeBytes() <= 0)) {
+            throw BadObjectException.damaged("its chunks are not those of a segment");
+        }
+        return index;
     }
 
     public byte[] encode() {

@@ -2,6 +2,7 @@ package dev.seedlog.tier.bucket;
 
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.WireWriter;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -17,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param leaderEpoch the epoch of the leader that has uploaded it
  * @param attempt a random number
  */
-public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int leaderEpoch, long attempt) {
+public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int leaderEpoch, long attempt)
+        implements Comparable<SegmentName> {
+    private static final Comparator<SegmentName> ORDER = Comparator.comparingLong(SegmentName::baseOffset)
+            .thenComparingLong(SegmentName::endOffset).thenComparingInt(SegmentName::lastEpoch)
+            .thenComparingInt(SegmentName::leaderEpoch).thenComparingLong(SegmentName::attempt);
     private static final Pattern FILE =
             Pattern.compile("00\\d{18}-(\\d{1,18})-(\\d{1,9})-(\\d{1,9})-([0-9a-f]{16})\\.(?:log|index)");
     private static final int BASE_DIGITS = 20;
@@ -48,6 +53,11 @@ public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int le
         out.writeInt32(lastEpoch);
         out.writeInt32(leaderEpoch);
         out.writeInt64(attempt);
+    }
+
+    @Override
+    public int compareTo(SegmentName other) {
+        return ORDER.compare(this, other);
     }
 
     @Override

@@ -34,8 +34,9 @@ class TieredStorageSettingsTest {
     @Test
     void readsAllSettingsOfTheStore() {
         assertEquals(Optional.of(new ObjectStoreConfig("s3://bucket", "http://[::1]:8333", "eu-1", "id", SECRET, 5)),
-                node(URL, OWN + "endpoint=http://[::1]:8333", OWN + "region=eu-1", OWN + "access.key.id=id",
-                        OWN + "secret.access.key=" + SECRET, OWN + "timeout.ms=5").objectStore());
+                node(URL, "seedlog.remote.storage.endpoint=http://[::1]:8333", "seedlog.remote.storage.region=eu-1",
+                        "seedlog.remote.storage.access.key.id=id", "seedlog.remote.storage.secret.access.key=" + SECRET,
+                        OWN + "timeout.ms=5").objectStore());
     }
 
     @Test

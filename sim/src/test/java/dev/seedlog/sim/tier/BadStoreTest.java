@@ -71,6 +71,42 @@ class BadStoreTest {
         }
     }
 
+    @Test
+    void anEmptyLocationIsNotTakenForThatOfAPartitionWithUploadedRecords() {
+        try (var t = TieredTopic.on(1)) {
+            t.produce(15).awaitLocalStart(10).leader().config("seedlog.remote.storage.url", "s3://bucket/typo")
+                    .restart()
+                    .awaitServing();
+            t.produce(20).runFor(3_000);
+            assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), t.listOffset(EARLIEST, 1_000).errorCode());
+            assertEquals(List.of(), t.store.urls("s3://bucket/typo/topics"));
+            assertEquals(1, t.health("FailingPartitionCount"));
+            t.leader().config("seedlog.remote.storage.url", LOCATION).restart().awaitServing();
+            t.awaitLocalStart(30).expectReadsFrom(0);
+        }
+    }
+
+    @Test
+    void aTopicWhoseObjectsAreLostContinuesAfterTieringWasTurnedOffAndOn() {
+        try (var t = TieredTopic.on(1)) {
+            t.cluster.allowDataLoss().allowDamagedObjects(NAME);
+            t.produce(15).awaitLocalStart(10).urls("").forEach(t.store::delete);
+            t.runFor(12_000);
+            assertEquals(List.of(), t.urls(""));
+            t.alter("remote.storage.enable", "false", "remote.log.delete.on.disable", "true").awaitOffset(EARLIEST, 10);
+            t.alter("remote.storage.enable", "true").produce(10).awaitLocalStart(20).expectReadsFrom(10);
+        }
+    }
+
+    @Test
+    void anOnlyReplicaServesTheUploadOfASegmentThatItsDiskHasDamaged() {
+        try (var t = TieredTopic.cluster(1, "seedlog.scrub.pause.ms", "1000").create("local.retention.bytes", "-2")) {
+            SimulatedNode leader = t.produce(45).awaitUploaded(40).leader();
+            leader.disk().corrupt(leader.server().directoryOf(PARTITION) + "/00000000000000000010.log", 490, 1);
+            t.awaitLocalStart(20).expectReadsFrom(0);
+        }
+    }
+
     /** The ways in which an object goes bad. */
     enum Damage {
         DELETED, CUT, FLIPPED, REPLACED;
@@ -217,7 +253,7 @@ class BadStoreTest {
                 .create()) {
             t.manifest();
             t.fail(StoreFault.LOST_RESPONSE).where(url -> url.endsWith(".log"));
-            t.produce(15).runFor(25_000);
+            t.produce(15).runFor(22_500);
             // They fail after about 2, 5, 9, 14 and 20 seconds.
             assertEquals(5, t.metric("RemoteCopyErrorsPerSec"));
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RestoredTopicTest {
     private static final String SOURCE = "s3://other/lost/partition";
 
-    /** Copies the objects of a topic with several leader epochs to {@link #SOURCE}, and creates it again without them. */
+    /** Copies the objects of a topic with several leader epochs to {@link #SOURCE}, and creates it again. */
     private static PartitionManifest loseTopic(TieredTopic t) {
         t.produce(15).leader().stop();
         t.cluster.awaitLeader(NAME, 0, 2);

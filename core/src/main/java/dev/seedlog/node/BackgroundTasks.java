@@ -1,0 +1,97 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.LogScrubber;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.SetAsideCleaner;
+import dev.seedlog.log.compaction.LogCleaner;
+import dev.seedlog.log.config.CleanerConfig;
+import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.replica.IsrChecks;
+import dev.seedlog.replica.IsrUpdates;
+import dev.seedlog.replica.LogMaintenance;
+import dev.seedlog.replica.ReplicaRepairs;
+import dev.seedlog.replica.Replicas;
+import dev.seedlog.replica.Replication;
+import java.util.List;
+
+/** The work on a shard's replicas that no request asks for: retention, compaction, ISR checks and repairs. */
+final class BackgroundTasks {
+    private final int shardCount;
+    private final List<String> directories;
+    private final LogMaintenance maintenance;
+    private final IsrChecks isrChecks;
+    private final LogCleaner cleaner;
+    private final SetAsideCleaner setAside;
+    private final ReplicaRepairs repairs;
+
+    /**
+     * Creates the tasks without starting them.
+     *
+     * @param sliceWork the work of a compaction in one turn
+     */
+    BackgroundTasks(ShardEnv env, NodeConfig config, Replicas replicas, Replication replication, Codecs codecs,
+            long sliceWork, ShardControllerRequests controller) {
+        shardCount = env.shards().count();
+        directories = replicas.directories().all().stream().map(LogStore::path).toList();
+        isrChecks = new IsrChecks(replicas, replication.lagNanos(), env.timers());
+        maintenance = new LogMaintenance(replicas,
+                config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
+                config.config().getInt(BrokerConfigKeys.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS), env.timers());
+        cleaner = new LogCleaner(env, codecs, sliceWork, replicas::compactableLogs,
+                CleanerConfig.of(config.config(), shardCount));
+        LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
+                (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / shardCount,
+                config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
+        setAside = new SetAsideCleaner(env, replicas::compactableLogs,
+                env.shards().self() == 0 ? directories : List.of(),
+                config.config().getLong(BrokerConfigKeys.SEEDLOG_SET_ASIDE_MAX_BYTES));
+        IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
+                controller);
+        repairs = new ReplicaRepairs(env, config.nodeId(), replicas, replication.following(), resignations, scrubber,
+                this::onRepaired);
+        replicas.repairWith(repairs);
+    }
+
+    private void onRepaired(PartitionLog log) {
+        cleaner.onRepaired(log);
+        setAside.onRepaired();
+    }
+
+    void start() {
+        maintenance.start();
+        isrChecks.start();
+        cleaner.start();
+        repairs.start();
+        setAside.start();
+    }
+
+    /** Applies dynamic configurations. */
+    void configure(Config config) {
+        cleaner.settings(CleanerConfig.of(config, shardCount));
+    }
+
+    /** The shard's part of the broker's set-aside bytes. */
+    long setAsideBytes() {
+        return setAside.sizeBytes();
+    }
+
+    void report(MetricReport report) {
+        repairs.report(report);
+        setAside.report(report);
+        cleaner.report(report, directories);
+    }
+
+    void stop() {
+        maintenance.stop();
+        isrChecks.stop();
+        cleaner.stop();
+        repairs.stop();
+        setAside.stop();
+    }
+}
