@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.simworld.SimDisk;
+import dev.seedlog.simworld.SimObjectStore;
+import dev.seedlog.simworld.StoreFault;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -128,6 +130,29 @@ public record FileFault(Kind kind, String field, int position, int amount) {
             case READ_ERROR -> disk.faults().where(path::equals).failReads(1_000).atMost(1);
         }
         return () -> {};
+    }
+
+    /**
+     * Damages an object.
+     *
+     * @param earlier its earlier version, for {@link Kind#EARLIER}
+     */
+    public void inject(SimObjectStore store, String url, byte @Nullable [] earlier) {
+        switch (kind) {
+            case FLIP, ZEROS -> {
+                byte[] content = requireNonNull(store.read(url));
+                if (kind == Kind.FLIP) {
+                    content[position] ^= (byte) amount;
+                } else {
+                    Arrays.fill(content, position, position + amount, (byte) 0);
+                }
+                store.write(url, content);
+            }
+            case CUT, EMPTY -> store.truncate(url, position);
+            case LOST -> store.delete(url);
+            case EARLIER -> store.write(url, requireNonNull(earlier));
+            case READ_ERROR -> store.faults().where(url::equals).set(StoreFault.SHORT_READ, 1_000).atMost(1);
+        }
     }
 
     /** The kind and the field, such as {@code flipped bit: base offset}. */
