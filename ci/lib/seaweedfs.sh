@@ -30,6 +30,8 @@ seaweedfs_start() {
             node_take_port
             echo "-$service.port.grpc=$port"
         done >"$folder/ports"
+        node_take_port
+        echo "-metricsPort=$port" >>"$folder/ports"
     fi
     mapfile -t ports <"$folder/ports"
     # A put of an administrator creates a missing bucket, so the key of the tests has fewer permissions.
@@ -41,7 +43,8 @@ seaweedfs_start() {
 END
     # With these variables, SeaweedFS would make their key an administrator.
     (cd "$folder" && exec env -u AWS_ACCESS_KEY_ID -u AWS_SECRET_ACCESS_KEY "$SEAWEEDFS_HOME/bin/weed" server \
-        -dir=data -ip=127.0.0.1 -ip.bind=127.0.0.1 "${ports[@]}" -master.volumeSizeLimitMB=64 -volume.max=100 \
+        -dir=data -ip=127.0.0.1 -ip.bind=127.0.0.1 -metricsIp=127.0.0.1 "${ports[@]}" \
+        -master.volumeSizeLimitMB=64 -volume.max=100 \
         -volume.preStopSeconds=0 -s3 -s3.port.iceberg=0 -s3.config=identities.json) </dev/null >>"$folder/log" 2>&1 &
     echo $! >"$folder/pid"
     SEAWEEDFS_ENDPOINT=http://127.0.0.1:$(sed -n 's/^-s3.port=//p' "$folder/ports")

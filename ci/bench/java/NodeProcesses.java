@@ -28,13 +28,14 @@ final class NodeProcesses {
         }
     }
 
-    /** Runs a command to its end. */
-    static void run(List<String> command) throws IOException, InterruptedException {
+    /** Runs a command to its end, and returns its output. */
+    static String run(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes());
         if (process.waitFor() != 0) {
             throw new IOException(String.join(" ", command) + " has failed: " + output);
         }
+        return output;
     }
 
     /** Starts a process that the kernel kills when the calling thread ends, so that no node outlives a benchmark. */
@@ -82,7 +83,7 @@ final class NodeProcesses {
         }
     }
 
-    private static double secondsOf(String stat) {
+    static double secondsOf(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
