@@ -159,9 +159,14 @@ final class ManifestOwner {
         current = null;
         onChanged.run();
         // Usually the metadata ends this leadership before the next attempt.
+        readAgain(new StoreError(StoreError.Kind.CONDITION_FAILED, url(), "it has leader epoch " + laterEpoch
+                + ", and this broker leads in epoch " + leaderEpoch));
+    }
+
+    /** Retries after an error that is normal for a moment, so it is only logged if it lasts. */
+    private void readAgain(StoreError error) {
         if (steps.isFailing()) {
-            steps.logFailure(new StoreError(StoreError.Kind.CONDITION_FAILED, url(), "it has leader epoch "
-                    + laterEpoch + ", and this broker leads in epoch " + leaderEpoch));
+            steps.logFailure(error);
         }
         steps.retry(this::read);
     }
@@ -202,8 +207,9 @@ final class ManifestOwner {
                         + " this broker has deleted uploaded records; check seedlog.remote.storage.url. If the objects"
                         + " are lost, turn tiered storage off for the topic, and on again"), this::read);
             } else if (isEmpty && tier.isRestored()) {
-                steps.retry(new StoreError(StoreError.Kind.NOT_FOUND, tier.objects.url() + "/" + BucketLayout.RESTORED,
-                        "the topic waits for it; run seedlog tier restore again if that was interrupted"), this::read);
+                // The restore writes this object after it has created the topic.
+                readAgain(new StoreError(StoreError.Kind.NOT_FOUND, tier.objects.url() + "/" + BucketLayout.RESTORED,
+                        "the topic waits for it; run seedlog tier restore again if that was interrupted"));
             } else {
                 onRebuilt(found, stored, reason);
                 long setAsideBelow = found.hasObjectsBelow() ? found.segments().startOffset() : 0;
