@@ -1,78 +1,27 @@
 package dev.seedlog.cli.client;
 
-import dev.seedlog.base.LateInit;
-import dev.seedlog.cli.ExitStatus;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** A command that connects to a cluster. It has the connection options and {@code --json}. */
-@Command(sortOptions = false, sortSynopsis = false, abbreviateSynopsis = true,
-        footer = {"", "Exit status: 0 success, 2 usage or configuration, 3 no response from the cluster, 5 rejected or"
-                + " failed, 130 interrupted."})
-public abstract class ClientCommand implements Callable<Integer> {
-
-    /** The help lists the options of all commands after a command's own. */
-    static final int COMMON_OPTIONS = 100;
-
-    @Spec
-    @LateInit
-    private CommandSpec spec;
-
-    @Option(names = "--json", order = COMMON_OPTIONS, description = "Prints JSON.")
-    private boolean json;
+/** A command that connects to a cluster. It has the connection options. */
+@Command(footer = {"", "Exit status: 0 success, 2 usage or configuration, 3 no response from the cluster, 5 rejected or"
+        + " failed, 130 interrupted."})
+public abstract class ClientCommand extends TerminalCommand {
 
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
-
-    @Option(names = {"-h", "--help"}, order = 2 * COMMON_OPTIONS, usageHelp = true, description = "Shows this help.")
-    private boolean help;
-
-    @LateInit
-    private Terminal terminal;
 
     /** For subclasses. */
     protected ClientCommand() {
     }
 
-    /** The command line of a client command or a {@link CommandGroup}. */
-    public static CommandLine commandLine(Class<?> command, Terminal terminal) {
-        return new CommandLine(command, new IFactory() {
-            @Override
-            public <K> K create(Class<K> type) throws Exception {
-                K created = CommandLine.defaultFactory().create(type);
-                if (created instanceof ClientCommand client) {
-                    client.terminal = terminal;
-                }
-                return created;
-            }
-        });
-    }
-
     @Override
-    public final Integer call() {
-        CompletableFuture<Void> interruption = new CompletableFuture<>();
-        terminal.begin(() -> interruption.complete(null));
-        try {
-            validate();
-            try (ClientSession session = new ClientSession(connection.resolve(terminal.environment()), interruption,
-                    new WaitNotices(terminal.maxSilentWait(), this::warn))) {
-                session.connect();
-                run(session);
-            }
-            return ExitStatus.OK;
-        } catch (CommandFailure e) {
-            e.sentences().forEach(this::warn);
-            return e.exitStatus();
-        } finally {
-            terminal.end();
+    protected final void run() {
+        validate();
+        try (ClientSession session = new ClientSession(connection.resolve(terminal().environment()), interruption(),
+                new WaitNotices(terminal().maxSilentWait(), this::warn))) {
+            session.connect();
+            run(session);
         }
     }
 
@@ -91,35 +40,4 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @throws CommandFailure if it fails
      */
     protected abstract void run(ClientSession session);
-
-    protected final Terminal terminal() {
-        return terminal;
-    }
-
-    /** Whether {@code --json} is set. */
-    protected final boolean isJson() {
-        return json;
-    }
-
-    /** Prints a result as text, or as one line of JSON. */
-    protected final void print(Printable result) {
-        terminal.print(json ? result.json() + "\n" : result.text(terminal.isInteractive()));
-    }
-
-    /**
-     * Prints the changes that succeeded, if there are any.
-     *
-     * @throws CommandFailure if some failed
-     */
-    protected final void printOutcome(Table succeeded, List<CommandFailure> failures) {
-        if (!succeeded.isEmpty()) {
-            print(succeeded);
-        }
-        CommandFailure.throwAll(failures);
-    }
-
-    /** Prints a sentence that is no result to standard error. */
-    protected final void warn(String sentence) {
-        spec.commandLine().getErr().println(spec.qualifiedName() + ": " + Cell.printable(sentence));
-    }
 }

@@ -2,13 +2,11 @@ package dev.seedlog.cli.client;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.base.HostPort;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.real.NodeListener;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import java.time.Duration;
@@ -50,7 +48,7 @@ public final class ClientSession implements AutoCloseable {
         this.interruption = interruption;
         interruption.thenRun(events::release);
         fatal.thenRun(events::release);
-        this.loop = RealNode.start(RealNodeOptions.named("client"), this::createProgram, new LoopEnd());
+        this.loop = RealNode.start(RealNodeOptions.named("client"), this::createProgram, new LoopEnd(fatal));
     }
 
     private SessionProgram createProgram(ShardEnv env, NodeControl control) {
@@ -197,24 +195,5 @@ public final class ClientSession implements AutoCloseable {
     public void close() {
         loop.close();
         program.thenAccept(SessionProgram::releaseCodecs);
-    }
-
-    /** Fails the session if its event loop fails. */
-    private final class LoopEnd implements NodeListener {
-
-        @Override
-        public void ready(HostPort bootstrap) {
-            // A client does not listen.
-        }
-
-        @Override
-        public void fatal(int exitStatus, String why) {
-            fatal.complete(CommandFailure.failed(why));
-        }
-
-        @Override
-        public void stopped() {
-            // Only close() ends the loop.
-        }
     }
 }

@@ -12,6 +12,7 @@ public final class Report implements Printable {
 
     private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     private final Map<String, Table> tables = new LinkedHashMap<>();
+    private final Map<String, List<String>> texts = new LinkedHashMap<>();
 
     /** An empty report. */
     public Report() {
@@ -29,6 +30,12 @@ public final class Report implements Printable {
         return this;
     }
 
+    /** Adds sentences, which follow the tables with a line each. If there are none, only JSON has the title. */
+    public Report sentences(String title, List<String> sentences) {
+        texts.put(title, sentences);
+        return this;
+    }
+
     @Override
     public String text(boolean styled) {
         List<String> sections = new ArrayList<>();
@@ -42,6 +49,12 @@ public final class Report implements Printable {
                 sections.add(Cell.bold(title, styled) + "\n" + table.text(styled));
             }
         });
+        texts.forEach((title, sentences) -> {
+            if (!sentences.isEmpty()) {
+                sections.add(Cell.bold(title, styled) + "\n"
+                        + String.join("\n", sentences.stream().map(Cell::printable).toList()) + "\n");
+            }
+        });
         return String.join("\n", sections);
     }
 
@@ -50,6 +63,7 @@ public final class Report implements Printable {
         JsonObject object = new JsonObject();
         fields.forEach((name, value) -> object.put(Cell.keyOf(name), Cell.jsonOf(value)));
         tables.forEach((title, table) -> object.put(Cell.keyOf(title), table.objects()));
+        texts.forEach((title, sentences) -> object.put(Cell.keyOf(title), sentences));
         return object.toString();
     }
 }
