@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 final class DeletedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
-    private static final int ID_CHARS = Uuid.ZERO.toString().length();
 
     private final TierContext context;
     private final int brokerId;
@@ -101,13 +100,9 @@ final class DeletedTopics {
 
     /** This broker's metadata may lag, or be older than the marker. */
     private boolean exists(String topicPart) {
-        try {
-            return topicPart.length() <= ID_CHARS || context.metadata.image().topics()
-                    .topic(Uuid.parse(topicPart.substring(topicPart.length() - ID_CHARS))) != null;
-        } catch (IllegalArgumentException e) {
-            // No broker has written this marker.
-            return true;
-        }
+        Uuid id = BucketLayout.topicIdOf(topicPart);
+        // No broker has written a marker without an id.
+        return id == null || context.metadata.image().topics().topic(id) != null;
     }
 
     private void sweepTopic() {

@@ -157,8 +157,7 @@ final class ObjectSweep {
 
     private boolean isGarbage(SegmentName name, PartitionManifest claimed) {
         RemoteSegments listed = claimed.segments();
-        if (name.leaderEpoch() > claimed.leaderEpoch() || isInUse(name)
-                || name.endOffset() <= claimed.setAsideBelow()) {
+        if (name.leaderEpoch() > claimed.leaderEpoch() || isInUse(name) || claimed.setsAside(name)) {
             return false;
         } else if (claimed.isDisabled() || name.endOffset() <= listed.startOffset()) {
             return true;

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Selects, from the segments that were ever uploaded, a contiguous chain that leads into a local log. */
-final class SegmentChain {
+public final class SegmentChain {
     private static final Comparator<Link> BY_UPLOAD =
             Comparator.comparingInt((Link link) -> link.segment.name().leaderEpoch())
                     .thenComparingLong(link -> link.segment.uploadedMs());
@@ -25,6 +25,10 @@ final class SegmentChain {
      * @param logStartOffset a start that the partition has had
      */
     private record Link(RemoteSegment segment, LeaderEpochs epochs, long logStartOffset) {
+        int lastEpoch() {
+            return epochs.epochOf(segment.endOffset() - 1);
+        }
+
         /** Whether it has the record before this offset, and that can precede one of this epoch. */
         boolean canPrecede(long offset, int epoch) {
             return segment.baseOffset() < offset && offset <= segment.endOffset()
@@ -32,8 +36,12 @@ final class SegmentChain {
         }
     }
 
+    /** A chain without candidates. */
+    public SegmentChain() {
+    }
+
     /** Adds the segments of a manifest or of an index. */
-    void add(RemoteSegments found) {
+    public void add(RemoteSegments found) {
         LeaderEpochs epochs = LeaderEpochs.of(found.epochs());
         found.all().forEach(segment -> candidates.add(new Link(segment, epochs, found.startOffset())));
     }
@@ -46,25 +54,32 @@ final class SegmentChain {
     RemoteSegments build(PartitionLog log, long minStartOffset) {
         long localStart = log.logStartOffset();
         List<Link> inLog = new ArrayList<>(candidates);
-        inLog.removeIf(link -> !Lineage.endsWith(log, link.segment.endOffset(),
-                link.epochs.epochOf(link.segment.endOffset() - 1)));
+        inLog.removeIf(link -> !Lineage.endsWith(log, link.segment.endOffset(), link.lastEpoch()));
         inLog.sort(Comparator.comparingLong((Link link) -> link.segment.endOffset()).reversed());
         long maxEndOffset = Long.MAX_VALUE;
         for (Link last : inLog) {
             long endOffset = last.segment.endOffset();
             if (endOffset < maxEndOffset) {
-                RemoteSegments chain = endingAt(endOffset, last.epochs.epochOf(endOffset - 1), minStartOffset, log);
+                RemoteSegments chain = endingAt(endOffset, last.lastEpoch(), minStartOffset, localStart);
                 if (chain.startOffset() <= localStart) {
                     return chain;
                 }
                 maxEndOffset = chain.startOffset();
             }
         }
-        return endingAt(localStart, log.leaderEpochs().epochOf(localStart), minStartOffset, log);
+        return endingAt(localStart, log.leaderEpochs().epochOf(localStart), minStartOffset, localStart);
+    }
+
+    /** The chain that ends with the latest history, for a partition whose replicas are lost. */
+    public RemoteSegments latest() {
+        return candidates.stream()
+                .max(Comparator.comparingInt(Link::lastEpoch).thenComparingLong(link -> link.segment.endOffset()))
+                .map(last -> endingAt(last.segment.endOffset(), last.lastEpoch(), 0, Long.MAX_VALUE))
+                .orElse(RemoteSegments.emptyAt(0));
     }
 
     /** Goes back from an offset, because only the epochs after a segment tell whether it is of this history. */
-    private RemoteSegments endingAt(long endOffset, int maxEpoch, long minStartOffset, PartitionLog log) {
+    private RemoteSegments endingAt(long endOffset, int maxEpoch, long minStartOffset, long maxStartOffset) {
         Deque<Link> links = new ArrayDeque<>();
         long startOffset = minStartOffset;
         long offset = endOffset;
@@ -75,7 +90,7 @@ final class SegmentChain {
                 break;
             }
             links.addFirst(new Link(link.segment.cutAt(offset), link.epochs, link.logStartOffset));
-            startOffset = Math.max(startOffset, Math.min(link.logStartOffset, log.logStartOffset()));
+            startOffset = Math.max(startOffset, Math.min(link.logStartOffset, maxStartOffset));
             offset = link.segment.baseOffset();
             epoch = link.epochs.epochOf(offset);
         }

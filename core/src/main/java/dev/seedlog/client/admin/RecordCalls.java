@@ -6,6 +6,7 @@ import dev.seedlog.client.fetch.FetchRequests;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.message.DeleteRecordsRequest;
 import dev.seedlog.wire.message.DeleteRecordsRequest.DeleteRecordsPartition;
@@ -13,6 +14,10 @@ import dev.seedlog.wire.message.DeleteRecordsRequest.DeleteRecordsTopic;
 import dev.seedlog.wire.message.DeleteRecordsResponse;
 import dev.seedlog.wire.message.DeleteRecordsResponse.DeleteRecordsPartitionResult;
 import dev.seedlog.wire.message.DeleteRecordsResponse.DeleteRecordsTopicResult;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchRequest.FetchPartition;
+import dev.seedlog.wire.message.FetchRequest.FetchTopic;
+import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import dev.seedlog.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import dev.seedlog.wire.message.ListOffsetsRequest.ListOffsetsTopic;
@@ -42,6 +47,8 @@ public final class RecordCalls {
     private static final int TIMEOUT_MS = 10_000;
     private static final int ANY_CONSUMER = -1;
     private static final int NO_EPOCH = -1;
+    private static final int FETCH_WAIT_MS = 500;
+    private static final short LAST_FETCH_BY_NAME = 12;
 
     private RecordCalls() {
     }
@@ -149,6 +156,26 @@ public final class RecordCalls {
                     }
                     throw nothing("OffsetForLeaderEpoch", partition);
                 }, EnumSet.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+    }
+
+    /** Fetches one batch at an offset, and drops it. The call is repeated while the leader responds without records. */
+    public static AdminCall<Void> awaitBatch(TopicPartition partition, long offset) {
+        FetchTopic topic = FetchTopic.builder().topic(partition.topic()).partitions(List.of(FetchPartition.builder()
+                .partition(partition.partition()).fetchOffset(offset).partitionMaxBytes(1).build())).build();
+        return new SimpleCall<Void>(Api.FETCH, new AdminCall.LeaderOf(partition),
+                version -> FetchRequest.builder().replicaId(ANY_CONSUMER).maxWaitMs(FETCH_WAIT_MS).minBytes(1)
+                        .maxBytes(1).topics(List.of(topic)).build(),
+                (body, version) -> {
+                    for (var about : FetchResponse.read(body, version).responses()) {
+                        for (var result : about.partitions()) {
+                            Payload records = result.records();
+                            boolean isLate = result.errorCode() == 0 && (records == null || records.sizeBytes() == 0);
+                            return AdminCall.Response
+                                    .failed(isLate ? ErrorCode.REQUEST_TIMED_OUT.code() : result.errorCode(), null);
+                        }
+                    }
+                    throw nothing("Fetch", partition);
+                }, EnumSet.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)).upToVersion(LAST_FETCH_BY_NAME);
     }
 
     private static WireFormatException nothing(String api, TopicPartition about) {

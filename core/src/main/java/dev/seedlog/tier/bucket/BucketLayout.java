@@ -2,6 +2,7 @@ package dev.seedlog.tier.bucket;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys below a cluster's location.
@@ -35,6 +36,16 @@ public final class BucketLayout {
     /** The part of a key that stands for a topic. */
     public static String topicPart(String topic, Uuid topicId) {
         return topic.substring(0, Math.min(topic.length(), MAX_NAME_CHARS)) + "-" + topicId;
+    }
+
+    /** The id in a {@link #topicPart}; null if the text is none. */
+    public static @Nullable Uuid topicIdOf(String topicPart) {
+        int at = topicPart.length() - Uuid.ZERO.toString().length();
+        try {
+            return at > 1 && topicPart.charAt(at - 1) == '-' ? Uuid.parse(topicPart.substring(at)) : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 
     /** The prefix of a partition's objects, with its slash. */

@@ -6,16 +6,45 @@ import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Lists objects page after page. */
 public final class Listing {
+    /** Sorts after all names of the {@link BucketLayout}. */
+    private static final String AFTER_ALL_FILES = "z";
+
     private Listing() {
     }
 
     /** Lists all objects whose keys begin with a prefix. */
     public static void all(ObjectStore store, String prefix, StoreDone<List<ListedObject>> done) {
         range(store, prefix, "", key -> false, done);
+    }
+
+    /** Lists the names of the folders directly below a prefix. It reads at most one page for each of them. */
+    public static void folders(ObjectStore store, String prefix, StoreDone<SortedSet<String>> done) {
+        addFolders(store, prefix, "", new TreeSet<>(), done);
+    }
+
+    private static void addFolders(ObjectStore store, String prefix, String afterKey, SortedSet<String> names,
+            StoreDone<SortedSet<String>> done) {
+        store.list(prefix, afterKey, StoreDone.of(page -> {
+            String lastKey = "";
+            for (ListedObject object : page) {
+                int slash = object.key().indexOf('/', prefix.length());
+                lastKey = slash < 0 ? object.key() : object.key().substring(0, slash + 1) + AFTER_ALL_FILES;
+                if (slash >= 0) {
+                    names.add(object.key().substring(prefix.length(), slash));
+                }
+            }
+            if (page.size() < ObjectStore.MAX_PAGE_OBJECTS || lastKey.equals(afterKey)) {
+                done.onSuccess(names);
+            } else {
+                addFolders(store, prefix, lastKey, names, done);
+            }
+        }, done::onFailure));
     }
 
     /**

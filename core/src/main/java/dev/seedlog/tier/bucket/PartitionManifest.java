@@ -43,6 +43,11 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
         return new PartitionManifest(newTopic, partition, 0, 0, false, 0, segments.restoredFrom(url));
     }
 
+    /** Whether the objects of an unlisted segment must stay. */
+    public boolean setsAside(SegmentName name) {
+        return name.endOffset() <= setAsideBelow;
+    }
+
     /** This manifest with other segments. */
     public PartitionManifest with(RemoteSegments others) {
         return new PartitionManifest(topic, partition, leaderEpoch, sequence, isDisabled, setAsideBelow, others);

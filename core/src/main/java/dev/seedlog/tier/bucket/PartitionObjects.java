@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The objects of one partition. Each read checks what it gets, and fails with {@link StoreError.Kind#DAMAGED} rather
@@ -144,17 +145,28 @@ public final class PartitionObjects {
         Map<RemoteSegment, StoreError> broken = new LinkedHashMap<>();
         for (RemoteSegment segment : segments) {
             for (String suffix : List.of(BucketLayout.INDEX_SUFFIX, BucketLayout.LOG_SUFFIX)) {
-                long expected = suffix.equals(BucketLayout.LOG_SUFFIX) ? segment.sizeBytes() : segment.indexBytes();
-                Long found = sizes.get(key(segment.name() + suffix));
-                if (!segment.isRestored() && (found == null || found != expected)) {
-                    broken.put(segment, found == null
-                            ? new StoreError(StoreError.Kind.NOT_FOUND, urlOf(segment, suffix), "it is missing")
-                            : BadObjectException.damaged("it has " + found + " bytes instead of " + expected)
-                                    .at(urlOf(segment, suffix)));
+                StoreError error = segment.isRestored() ? null
+                        : checkSize(segment, suffix, sizes.get(key(segment.name() + suffix)));
+                if (error != null) {
+                    broken.put(segment, error);
                 }
             }
         }
         return broken;
+    }
+
+    /**
+     * The error of a segment's object with this suffix; null if it has the right size.
+     *
+     * @param listedBytes its size in a listing; null if it is not there
+     */
+    public @Nullable StoreError checkSize(RemoteSegment segment, String suffix, @Nullable Long listedBytes) {
+        long expected = suffix.equals(BucketLayout.LOG_SUFFIX) ? segment.sizeBytes() : segment.indexBytes();
+        if (listedBytes == null) {
+            return new StoreError(StoreError.Kind.NOT_FOUND, urlOf(segment, suffix), "it is missing");
+        }
+        return listedBytes == expected ? null : BadObjectException
+                .damaged("it has " + listedBytes + " bytes instead of " + expected).at(urlOf(segment, suffix));
     }
 
     private <T> void get(RemoteSegment segment, String suffix, long position, int maxBytes, Function<byte[], T> check,

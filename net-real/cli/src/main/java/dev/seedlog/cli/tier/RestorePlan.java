@@ -1,0 +1,94 @@
+package dev.seedlog.cli.tier;
+
+import dev.seedlog.base.config.TopicConfigKeys;
+import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.Table;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The topic that a restore creates.
+ *
+ * @param configs its settings
+ * @param dropped the settings of the source that cannot apply to it
+ */
+record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<String, String> configs,
+        SortedMap<String, String> dropped) {
+
+    static final String OFFSETS = TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS.name();
+    static final String ENABLE = TopicConfigKeys.REMOTE_STORAGE_ENABLE.name();
+
+    private static final List<String> OF_THE_OLD_CLUSTER = List.of("leader.replication.throttled.replicas",
+            "follower.replication.throttled.replicas", TopicConfigKeys.REMOTE_LOG_COPY_DISABLE.name());
+    private static final List<String> NOTES = List.of(
+            "Records from END on were not uploaded. They are not restored, and new records get their offsets.",
+            "The offsets of groups, the state of producers, and ACLs are not restored.",
+            "Each partition ends by itself, so a committed transaction near the end may come back in part.",
+            "The source's objects are not copied, and must stay. Its cluster must no longer expire or delete them.");
+
+    /** The plan for a topic that does not exist yet. */
+    static RestorePlan ofNew(RestoreSource source, String name, int replicas, Map<String, String> overrides) {
+        SortedMap<String, String> configs = new TreeMap<>();
+        SortedMap<String, String> dropped = new TreeMap<>();
+        source.topic().configs().forEach((key, value) -> {
+            boolean applies = !OF_THE_OLD_CLUSTER.contains(key)
+                    && !(key.equals(TopicConfigKeys.MIN_INSYNC_REPLICAS.name()) && number(value) > replicas);
+            (applies ? configs : dropped).put(key, value);
+        });
+        configs.putAll(overrides);
+        configs.put(ENABLE, "true");
+        configs.put(OFFSETS, source.endOffsets());
+        dropped.keySet().removeAll(overrides.keySet());
+        return new RestorePlan(source, name, replicas, configs, dropped);
+    }
+
+    /** The cluster rejects a value that is no number. Until then, it counts as no limit. */
+    private static long number(@Nullable String value) {
+        try {
+            return value == null ? -1 : Long.parseLong(value.strip());
+        } catch (NumberFormatException e) {
+            return -1;
+        }
+    }
+
+    /** Adds the plan to a report. */
+    Report describe(Report report, long nowMs) {
+        Table partitions = new Table("PARTITION", "START", "END", "SEGMENTS", "SIZE", "NEWEST RECORD");
+        for (RestoreSource.Partition partition : source.partitions()) {
+            List<RemoteSegment> all = partition.segments().all();
+            partitions.add(partition.number(), partition.segments().startOffset(), partition.segments().endOffset(),
+                    all.size(), StoredPartition.size(all), StoredPartition.newestRecord(all));
+        }
+        Table settings = new Table("KEY", "VALUE");
+        configs.forEach(settings::add);
+        List<String> notes = new ArrayList<>(NOTES);
+        dropped.forEach((key, value) -> notes.add(key + "=" + value + " is left out: it does not fit the new topic."));
+        return report.field("TOPIC", name).field("REPLICATION FACTOR", replicas).table("PARTITIONS", partitions)
+                .table("CONFIGS", settings).sentences("NOTES", notes).sentences("WARNINGS", warnings(nowMs));
+    }
+
+    private List<String> warnings(long nowMs) {
+        List<String> warnings = new ArrayList<>();
+        warnIfExpired(warnings, TopicConfigKeys.RETENTION_MS.name(),
+                segments -> nowMs - segments.all().get(0).retentionTimestampMs());
+        warnIfExpired(warnings, TopicConfigKeys.RETENTION_BYTES.name(),
+                segments -> segments.sizeBytes() - segments.all().get(0).sizeBytes());
+        return warnings;
+    }
+
+    /** @param needed the smallest limit that keeps the first segment */
+    private void warnIfExpired(List<String> warnings, String key, ToLongFunction<RemoteSegments> needed) {
+        long limit = number(configs.get(key));
+        if (limit >= 0 && source.partitions().stream().map(RestoreSource.Partition::segments)
+                .anyMatch(segments -> !segments.all().isEmpty() && needed.applyAsLong(segments) > limit)) {
+            warnings.add(key + "=" + limit + " expires restored records at once; -c " + key + "=-1 keeps them.");
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package dev.seedlog.cli.tier;
+
+import dev.seedlog.cli.client.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** The commands for the object store of tiered storage. */
+@Command(name = "tier", description = "Describes, verifies and restores the topics in an object store.",
+        subcommands = {TierDescribe.class, TierVerify.class, TierRestore.class})
+public final class TierCommand extends CommandGroup {
+
+    TierCommand() {
+    }
+}
