@@ -5,7 +5,7 @@
 # or reordered. Its group commits half-way, and continues at this position after another kill. At last it copies records
 # exactly once, in transactions, through a kill.
 #
-#   ci/clients.sh                 all clients except those of ci/failover.sh and --groups, Debezium and Flink
+#   ci/clients.sh                 all clients except those of ci/failover.sh and --groups, Debezium, Flink and tiering
 #   ci/clients.sh --groups        consumer groups (KIP-848) and streams groups (KIP-1071), through kills of members
 #                                 and coordinators; librdkafka comes from conda-forge, so this needs micromamba
 #   ci/clients.sh kcat kafkajs    only these clients; each can have one of the suffixes below
@@ -26,6 +26,8 @@ source ci/lib.sh
 source ci/lib/node.sh
 # shellcheck source=ci/lib/cluster.sh
 source ci/lib/cluster.sh
+# shellcheck source=ci/lib/seaweedfs.sh
+source ci/lib/seaweedfs.sh
 
 ALL=(kafka-clients-4-secure kafka-clients-4-on-3-shards kafka-clients-3-apart kcat-secure confluent-kafka
     librdkafka-2-on-3-shards librdkafka-2-apart kafkajs-secure kafka-tools-apart-secure kafka-transactions
@@ -37,7 +39,7 @@ ON_CLUSTER=(kafka-clients-4-on-3-nodes kcat-on-3-nodes librdkafka-2-on-3-nodes-a
 OF_GROUPS=(consumer-group-on-3-nodes consumer-group-librdkafka-on-3-nodes consumer-group-pipeline-on-3-nodes
     consumer-group-migration-on-3-nodes streams-group-on-3-nodes kafka-group-tools)
 # These run only by name, because they download a lot.
-ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes)
+ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes tiering-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
 CONDA_CONFLUENT_KAFKA=2.14.0
@@ -62,8 +64,10 @@ clean_up() {
 trap clean_up EXIT
 trap 'exit 130' INT TERM
 
-# Kills a node and its controller, or all nodes of a cluster.
+# Kills a node and its controller, or all nodes of a cluster, with its object store and its successor.
 end_if_alive() {
+    seaweedfs_kill "$1/store"
+    [[ ! -e $1/restored ]] || end_if_alive "$1/restored"
     if [[ -e $1/nodes ]]; then
         cluster_each "$1" node_end_if_alive
     else
@@ -296,6 +300,21 @@ run_flink() {
         -cp "$classes:$class_path" FlinkClient "$bootstrap" "$node"
 }
 
+before_tiering() {
+    need_package curl
+    need_package kcat
+    seaweedfs_start "$node/store"
+    seaweedfs_tier_to old
+}
+
+# The scenario ends with another cluster than it begins with.
+run_tiering() {
+    local class_path
+    compile kafka-clients-4 tiering
+    CLIENT_CLASSPATH=$class_path run_tools ../tiering/scenario.sh
+    node=$node/restored
+}
+
 run_kafka-verifiable() { run_tools verifiable.sh; }
 
 run_kafka-cluster-tools() { run_tools cluster.sh; }
@@ -310,6 +329,7 @@ run_one_on_cluster() {
     nodes=${1#"$client-on-"}
     [[ $1 != *-apart* ]] || layout=apart
     node=$2
+    if declare -F "before_$client" >/dev/null; then "before_$client"; fi
     cluster_start "$node" "${nodes%%-*}" "$layout"
     configure_client
     "run_$client"

@@ -2,6 +2,9 @@
 # cluster has a file `nodes` with the number of its brokers, and a folder node-N for each node, as in ci/lib/node.sh.
 # shellcheck shell=bash
 
+# More settings for the nodes of the next cluster_start. CLUSTER_ID gives it another id.
+CLUSTER_SETTINGS=()
+
 # cluster_start FOLDER BROKERS together|apart: starts a cluster, waits until all nodes are ready, and sets `bootstrap`
 # to the addresses of its brokers. With `together`, each broker is a controller, too. With `apart`, the controllers are
 # the nodes 7 to 9.
@@ -47,11 +50,13 @@ cluster_format() {
     [[ -z ${NODE_SECURITY:-} ]] || mapfile -t security <"$NODE_SECURITY/server.properties"
     for setting in "${security[@]}" "node.id=$2" "process.roles=$3" "listeners=$4" controller.listener.names=CONTROLLER \
         "controller.quorum.voters=$voters" default.replication.factor=3 offsets.topic.replication.factor=3 \
-        transaction.state.log.replication.factor=3 transaction.state.log.min.isr=2 min.insync.replicas=2; do
+        transaction.state.log.replication.factor=3 transaction.state.log.min.isr=2 min.insync.replicas=2 \
+        "${CLUSTER_SETTINGS[@]}"; do
         more+=(--override "$setting")
     done
     mkdir -p "$folder"
-    bin/seedlog format --cluster-id of-the-clients --dir "$folder/data" "${more[@]}" >"$folder/out" || fail "format of node $2"
+    bin/seedlog format --cluster-id "${CLUSTER_ID:-of-the-clients}" --dir "$folder/data" "${more[@]}" >"$folder/out" \
+        || fail "format of node $2"
     printf '%s\n' 0 0 "${more[@]}" >"$folder/arguments"
 }
 

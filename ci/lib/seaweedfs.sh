@@ -1,7 +1,7 @@
 # Starts, stops, kills and restarts SeaweedFS, the S3 store of the tests. Source it after ci/lib.sh and ci/lib/node.sh,
 # from the root of the checkout.
 #
-# The argument of every function is the folder of the store. It has data/, pid, ports and log. The store listens on
+# The argument of most functions is the folder of the store. It has data/, pid, ports and log. The store listens on
 # loopback only, has one bucket, and accepts only requests that are signed with the key below.
 # shellcheck shell=bash
 
@@ -47,6 +47,8 @@ END
         -master.volumeSizeLimitMB=64 -volume.max=100 \
         -volume.preStopSeconds=0 -s3 -s3.port.iceberg=0 -s3.config=identities.json) </dev/null >>"$folder/log" 2>&1 &
     echo $! >"$folder/pid"
+    # Without this, the shell would report the end of the process if another script kills it.
+    disown
     SEAWEEDFS_ENDPOINT=http://127.0.0.1:$(sed -n 's/^-s3.port=//p' "$folder/ports")
     export SEAWEEDFS_ENDPOINT
     until seaweedfs_takes_writes; do
@@ -56,6 +58,15 @@ END
         fi
         sleep 0.2
     done
+}
+
+# seaweedfs_tier_to PREFIX: gives the next cluster of ci/lib/cluster.sh a location in the running store. Its nodes
+# upload and retry every second.
+seaweedfs_tier_to() {
+    # shellcheck disable=SC2034
+    CLUSTER_SETTINGS=("seedlog.remote.storage."{"url=s3://$SEAWEEDFS_BUCKET/$1","endpoint=$SEAWEEDFS_ENDPOINT"}
+        "seedlog.remote.storage."{"access.key.id=$SEAWEEDFS_KEY_ID","secret.access.key=$SEAWEEDFS_SECRET"}
+        remote.log.manager.task.{interval,retry.backoff.max}.ms=1000)
 }
 
 # Writes and deletes an object as the administrator, which creates the bucket.
@@ -73,8 +84,6 @@ seaweedfs_end() {
     pid=$(<"$1/pid")
     rm "$1/pid"
     kill "-$2" "$pid" 2>/dev/null || true
-    wait "$pid" 2>/dev/null || true
-    # A subshell cannot wait for a child of its parent.
     while kill -0 "$pid" 2>/dev/null; do sleep 0.1; done
 }
 
