@@ -36,6 +36,7 @@ final class ManifestOwner {
     private final Runnable onChanged;
     private final TaskSteps steps;
     private final Probes probes;
+    private final DamagedReads damagedReads = new DamagedReads();
     /** The stored manifest after it was fitted to the log; null until then, and while a later leader has it. */
     private @Nullable PartitionManifest current;
     private PutCondition unchanged = PutCondition.IF_ABSENT;
@@ -43,7 +44,6 @@ final class ManifestOwner {
     private boolean wasClaimed;
     private boolean isBusy;
     private boolean isPutUncertain;
-    private int damagedReads;
     private @Nullable RemoteSegments pending;
     private long wantedStartOffset;
     private String wantedStartReason = "";
@@ -132,15 +132,15 @@ final class ManifestOwner {
         try {
             stored = tier.objects.decodeManifest(content.bytes());
         } catch (BadObjectException e) {
-            StoreError error = e.at(url());
-            if (error.kind() == StoreError.Kind.DAMAGED && ++damagedReads >= ManifestRebuild.READS_UNTIL_DAMAGED) {
+            StoreError error = e.at(url(), content.bytes());
+            if (damagedReads.confirms(error)) {
                 rebuild(null, condition, error.toString());
             } else {
                 steps.retry(error, this::read);
             }
             return;
         }
-        damagedReads = 0;
+        damagedReads.clear();
         boolean reachesLog = isDisabled || stored.segments().endOffset() >= tier.log.logStartOffset();
         if (stored.leaderEpoch() > leaderEpoch) {
             onFenced(stored.leaderEpoch());
@@ -191,7 +191,7 @@ final class ManifestOwner {
     /** Replaces a manifest that cannot be used. {@code stored} has what can still be believed of it. */
     private void rebuild(@Nullable PartitionManifest stored, PutCondition condition, String reason) {
         isClaimed = false;
-        damagedReads = 0;
+        damagedReads.clear();
         // A lost sequence must not repeat, or a late put could meet its version again.
         long sequence = stored != null ? stored.sequence() : tier.context.random.nextLong() >>> Short.SIZE;
         if (isDisabled) {

@@ -17,18 +17,15 @@ import java.util.function.Consumer;
  * missing or damaged, or ends before its local log. For a new partition that is one request.
  */
 final class ManifestRebuild {
-    /** A read can be damaged on its way, so an index counts as damaged only after so many. */
-    static final int READS_UNTIL_DAMAGED = 3;
-
     private final PartitionTier tier;
     private final TaskSteps steps;
+    private final DamagedReads damagedReads = new DamagedReads();
     private final SegmentChain chain = new SegmentChain();
     private final Deque<SegmentName> unread = new ArrayDeque<>();
     private final Consumer<Result> done;
     private long minEndOffset = Long.MAX_VALUE;
     private int maxLeaderEpoch = -1;
     private boolean isRestored;
-    private int damagedReads;
 
     /**
      * The result of a rebuild.
@@ -101,7 +98,7 @@ final class ManifestRebuild {
         }, error -> {
             if (error.kind() == StoreError.Kind.NOT_FOUND) {
                 skip();
-            } else if (error.kind() == StoreError.Kind.DAMAGED && ++damagedReads == READS_UNTIL_DAMAGED) {
+            } else if (damagedReads.confirms(error)) {
                 steps.logFailure(error);
                 skip();
             } else {
@@ -111,7 +108,6 @@ final class ManifestRebuild {
     }
 
     private void skip() {
-        damagedReads = 0;
         unread.removeFirst();
         readNext();
     }

@@ -33,8 +33,8 @@ final class PartitionTier implements RemoteLog {
     final PartitionLog log;
     final LocalTier local;
     final PartitionObjects objects;
-    /** The number of searches for a restart point in a row that have failed at a damaged index. */
-    int restartFailures;
+    /** The reads of an index at which searches for a restart point have failed. */
+    final DamagedReads restartReads = new DamagedReads();
 
     private final boolean isEnabled;
     private final Consumer<PartitionLog> onChanged;

@@ -76,13 +76,13 @@ final class RemoteCache<T> {
 
     private static final class Entry<T> {
         private final Source<T> source;
+        private final DamagedReads damagedReads = new DamagedReads();
         private @Nullable T value;
         private boolean isLoading;
         private long askedNanos;
         /** The end of its pin or, after a failure, of its backoff. */
         private long untilNanos;
         private int failures;
-        private int damagedReads;
         private @Nullable StoreError damage;
 
         private Entry(Source<T> source, long nowNanos) {
@@ -223,9 +223,7 @@ final class RemoteCache<T> {
         entry.isLoading = false;
         entries.remove(entry.source.key);
         usedBytes -= entry.chargedBytes();
-        boolean isDamage = error.kind() == StoreError.Kind.DAMAGED || error.kind() == StoreError.Kind.NOT_FOUND;
-        entry.damagedReads = isDamage ? entry.damagedReads + 1 : 0;
-        entry.damage = entry.damagedReads >= ManifestRebuild.READS_UNTIL_DAMAGED ? error : null;
+        entry.damage = entry.damagedReads.confirms(error) ? error : null;
         entry.untilNanos = env.clock().nanoTime()
                 + Math.min(ABANDONED_NANOS, settings.get().backoffNanosAfter(++entry.failures));
         waiting.put(entry.source.key, entry);

@@ -64,18 +64,17 @@ final class RestartSearch {
             }
         }, error -> {
             boolean isLost = error.kind() == StoreError.Kind.DAMAGED || error.kind() == StoreError.Kind.NOT_FOUND;
-            if (isLost && (!candidates.isEmpty() || tier.restartFailures >= ManifestRebuild.READS_UNTIL_DAMAGED)) {
+            if (isLost && (!candidates.isEmpty() || tier.restartReads.confirms(error))) {
                 steps.logFailure(error);
                 tryNext(candidates, epochBefore);
             } else {
-                tier.restartFailures += isLost ? 1 : 0;
                 fail(error);
             }
         }));
     }
 
     private void succeed(ProducerSnapshot producers, int epochBefore) {
-        tier.restartFailures = 0;
+        tier.restartReads.clear();
         if (tier.local.isUsable()) {
             tier.local.setReliesOnStore(true);
         }

@@ -24,4 +24,10 @@ public final class BadObjectException extends RuntimeException {
         return new StoreError(isNewer ? StoreError.Kind.REJECTED : StoreError.Kind.DAMAGED, url,
                 requireNonNull(getMessage()));
     }
+
+    /** The same for a read. Two such errors are equal only if their reads have returned the same bytes. */
+    public StoreError at(String url, byte[] read) {
+        return new BadObjectException(getMessage() + " (read " + read.length + " bytes with CRC32C "
+                + Integer.toHexString(ObjectFormat.checksum(read, 0)) + ")", isNewer).at(url);
+    }
 }

@@ -183,7 +183,7 @@ public final class PartitionObjects {
             try {
                 result = check.apply(content.bytes());
             } catch (BadObjectException e) {
-                done.onFailure(e.at(url));
+                done.onFailure(e.at(url, content.bytes()));
                 return;
             }
             done.onSuccess(result);

@@ -189,6 +189,18 @@ class BadStoreTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"FLIPPED_BIT", "SHORT_READ"})
+    void readsThatAreDamagedOnTheirWayForAWhileLoseNoSegment(StoreFault fault) {
+        try (var t = TieredTopic.on(1)) {
+            t.produce(35).awaitLocalStart(30).fail(fault);
+            t.runFor(10_000);
+            t.store.clearFaults();
+            t.expectReadsFrom(0);
+            assertEquals(0, t.hits("tier.manifest.rebuilt"));
+        }
+    }
+
     @Test
     void anOldVersionOfTheManifestLosesNoSegment() {
         try (var t = TieredTopic.on(1)) {
