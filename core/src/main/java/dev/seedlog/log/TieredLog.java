@@ -94,7 +94,9 @@ public final class TieredLog {
 
     /** The end of a leader epoch in both tiers. */
     public EpochEnd endOffsetFor(int leaderEpoch) {
-        return epochs().endOf(leaderEpoch, local.logEndOffset());
+        EpochEntry earliest = local.leaderEpochs().earliest();
+        boolean isLocal = earliest != null && leaderEpoch >= earliest.epoch();
+        return (isLocal ? local.leaderEpochs() : epochs()).endOf(leaderEpoch, local.logEndOffset());
     }
 
     /** Whether the local log has neither records nor a snapshot of the producers that wrote the earlier ones. */

@@ -7,6 +7,7 @@ import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
+import dev.seedlog.log.TieredLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.segment.AbortedTransaction;
@@ -153,7 +154,7 @@ public final class PartitionReader {
         if (error == ErrorCode.NONE) {
             found.servedBy(served);
             if (wanted.lastFetchedEpoch() >= 0) {
-                checkDivergence(found, served.log(), wanted);
+                checkDivergence(reader, found, served.log(), wanted);
                 if (reader.isFollower()
                         && requireNonNull(leader).knowsProcess(reader.brokerId(), reader.brokerEpoch())) {
                     checkLastEpoch(found, served.log(), wanted);
@@ -170,16 +171,20 @@ public final class PartitionReader {
         return found;
     }
 
-    private static void checkDivergence(FetchedPartition found, PartitionLog log, FetchRequest.FetchPartition wanted) {
+    private static void checkDivergence(FetchReader reader, FetchedPartition found, PartitionLog log,
+            FetchRequest.FetchPartition wanted) {
         if (log.leaderEpochs().earliest() == null && wanted.fetchOffset() == log.logEndOffset()) {
             // A follower without records may have no epochs, and has nothing to diverge from.
             return;
         }
-        EpochEnd end = log.endOffsetFor(wanted.lastFetchedEpoch());
-        if (log.tiers().isOnlyRemote(wanted.fetchOffset())) {
-            // A follower empties its log, whatever that has.
+        TieredLog tiers = log.tiers();
+        if (tiers.isOnlyRemote(wanted.fetchOffset()) && (reader.isFollower() || !tiers.isStartKnown())) {
+            // A follower empties its log, whatever that has. A consumer gets no records before the manifest is known.
             return;
-        } else if (end.endOffset() < 0 || wanted.fetchOffset() < log.logStartOffset()) {
+        }
+        EpochEnd end = reader.isFollower() ? log.endOffsetFor(wanted.lastFetchedEpoch())
+                : tiers.endOffsetFor(wanted.lastFetchedEpoch());
+        if (end.endOffset() < 0 || wanted.fetchOffset() < tiers.startOffset()) {
             found.fail(ErrorCode.OFFSET_OUT_OF_RANGE);
         } else if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
             found.diverge(end);

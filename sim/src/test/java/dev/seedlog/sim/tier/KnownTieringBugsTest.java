@@ -248,6 +248,23 @@ class KnownTieringBugsTest {
     }
 
     @Test
+    void aConsumerLearnsOfADivergenceAmongTheUploadedRecords() {
+        try (var t = TieredTopic.on(2)) {
+            t.cluster.allowDataLoss();
+            t.produce(5).cluster.node(2).stop();
+            int lostEpoch = t.produce(30).manifest().leaderEpoch();
+            t.leader().stop();
+            t.cluster.node(2).start().awaitServing();
+            assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
+            t.produce(30).awaitLocalStart(30);
+
+            for (long position : List.of(8L, 30L, 33L)) {
+                assertEquals(5, t.fetchAfter(lostEpoch, position).divergingEpoch().endOffset());
+            }
+        }
+    }
+
+    @Test
     void aDamagedBatchIsNotUploaded() {
         try (var t = TieredTopic.on(2)) {
             t.fail(StoreFault.OUTAGE);

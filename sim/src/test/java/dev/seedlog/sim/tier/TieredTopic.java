@@ -179,7 +179,12 @@ final class TieredTopic implements AutoCloseable {
 
     /** A read_committed fetch for one byte. */
     static FetchRequest fetchRequest(long offset, int maxWaitMs) {
-        var partition = FetchRequest.FetchPartition.builder().fetchOffset(offset).partitionMaxBytes(1_000_000).build();
+        return fetchRequest(offset, -1, maxWaitMs);
+    }
+
+    private static FetchRequest fetchRequest(long offset, int lastEpoch, int maxWaitMs) {
+        var partition = FetchRequest.FetchPartition.builder().fetchOffset(offset).lastFetchedEpoch(lastEpoch)
+                .partitionMaxBytes(1_000_000).build();
         var topic = FetchRequest.FetchTopic.builder().topic(NAME).partitions(List.of(partition)).build();
         return FetchRequest.builder().maxBytes(1_000_000).minBytes(1).maxWaitMs(maxWaitMs).isolationLevel((byte) 1)
                 .sessionEpoch(-1).topics(List.of(topic)).build();
@@ -187,8 +192,16 @@ final class TieredTopic implements AutoCloseable {
 
     /** Sends a fetch that waits only as long as the broker makes it. */
     FetchResponse.PartitionData fetch(SimulatedNode broker, long offset) {
-        return broker.call(Api.FETCH, 12, fetchRequest(offset, 0), FetchResponse::read).responses().get(0).partitions()
-                .get(0);
+        return send(broker, fetchRequest(offset, 0));
+    }
+
+    /** Fetches from the leader as a consumer whose last record has this leader epoch. */
+    FetchResponse.PartitionData fetchAfter(int lastEpoch, long offset) {
+        return send(leader(), fetchRequest(offset, lastEpoch, 0));
+    }
+
+    private static FetchResponse.PartitionData send(SimulatedNode broker, FetchRequest request) {
+        return broker.call(Api.FETCH, 12, request, FetchResponse::read).responses().get(0).partitions().get(0);
     }
 
     /** Visits the batches of a response. */
