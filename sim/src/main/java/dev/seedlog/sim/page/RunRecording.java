@@ -73,6 +73,7 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
         oracle = world.probes().logObserver();
         world.probes().observeLogs(this);
         world.observeIo(this);
+        world.objectStore().observe(new ManifestTracks(world, page));
     }
 
     /** Completes the page after the run. */

@@ -6,6 +6,7 @@ import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.metadata.MetadataChange;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,8 @@ enum Routine {
     MEMBER_EPOCHS(RecordEvent.MemberEpoch.class::isInstance, 0, 0),
     COMPACTIONS(LogEvent.Compacted.class::isInstance, 1, 1),
     DELETIONS(event -> event instanceof LogEvent.Removal && !(event instanceof LogEvent.Compacted), 1, 1),
+    UPLOADS(TierEvent.Uploaded.class::isInstance, 2, 1),
+    LOCAL_DELETIONS(TierEvent.DeletedLocally.class::isInstance, 0, 0),
     SNAPSHOTS(QuorumEvent.BeganSnapshot.class::isInstance, 3, 1),
     ROLES(QuorumEvent.ChangedRole.class::isInstance, 6, 2),
     VOTES(QuorumEvent.Voted.class::isInstance, 5, 2),
@@ -45,7 +48,7 @@ enum Routine {
 
     /**
      * Removes the events of this kind that a report omits. It keeps those around the start of the violation, the last
-     * one, and the first of each node that has removed the violation's offset.
+     * one, and the first of each node that has removed or uploaded the violation's offset.
      *
      * @param all the events up to the violation, in order
      */
@@ -57,8 +60,13 @@ enum Routine {
         near.addAll(own.subList(Math.max(0, own.size() - 1), own.size()));
         long offset = violation.scope().offset();
         Set<String> nodes = new HashSet<>();
-        own.stream().filter(each -> each.event() instanceof LogEvent.Removal range && range.firstOffset() <= offset
-                && offset <= range.lastOffset() && nodes.add(each.node())).forEach(near::add);
+        own.stream().filter(each -> covers(each.event(), offset) && nodes.add(each.node())).forEach(near::add);
         all.removeIf(each -> test.test(each.event()) && !near.contains(each));
+    }
+
+    private static boolean covers(Event event, long offset) {
+        return event instanceof LogEvent.Removal range && range.firstOffset() <= offset && offset <= range.lastOffset()
+                || event instanceof TierEvent.Uploaded upload && upload.firstOffset() <= offset
+                        && offset <= upload.lastOffset();
     }
 }

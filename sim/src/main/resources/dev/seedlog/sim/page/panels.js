@@ -3,6 +3,8 @@
 const EPOCH_COLORS = ['#2f6fd0', '#b4530f', '#14805e', '#8a4fd0', '#b8356f', '#0d7c93', '#6b7420'];
 /** The log of a replica that has no files yet. */
 const EMPTY_LOG = {start: 0, highWatermark: 0, end: 0, epochs: [], segments: [], holes: []};
+/** The samples of this name are the manifests of a tiered partition. */
+const OBJECT_STORE = 'object store';
 const STORY_ROWS = 40;
 const MAX_CONCURRENT = 10;
 const MAX_PARTITIONS = 12;
@@ -67,13 +69,18 @@ function replicasOf(model, subject, time) {
   };
   const replicas = model.nodes.map(([node]) => ({node, log: logOf(node)}))
     .filter(replica => replica.log);
-  const low = Math.min(...replicas.map(({log}) => log.start));
-  const span = Math.max(...replicas.map(({log}) => log.end)) - low || 1;
+  const uploaded = replicas.length ? logOf(OBJECT_STORE) : undefined;
+  const logs = [uploaded, ...replicas.map(({log}) => log)].filter(Boolean);
+  const low = Math.min(...logs.map(log => log.start));
+  const span = Math.max(...logs.map(log => log.end)) - low || 1;
+  const place = offset => (offset - low) / span;
   const state = replicas.length ? model.stateAt('metadata', subject, time)?.label : 'no replica has a log';
   return [element('h3', {}, subject.slice('partition '.length), ' ', element('span', {className: 'facts'}, state ?? '')),
+    ...uploaded ? [element('div', {className: 'uploaded'}, element('div', {}, OBJECT_STORE), logBar(uploaded, place),
+      element('div', {className: 'facts'}, `start ${uploaded.start} · end ${uploaded.end} · ${layoutOf(uploaded)}`))] : [],
     ...replicas.map(({node, log}) => element('div', {className: 'replica'},
       element('div', {}, `${node} `, element('span', {className: 'facts'}, model.stateAt(node, subject, time)?.label ?? '')),
-      logBar(log, offset => (offset - low) / span),
+      logBar(log, place),
       element('div', {className: 'facts'},
         `start ${log.start} · high watermark ${log.highWatermark < 0 ? 'unknown' : log.highWatermark} · end ${log.end}`),
       element('div', {className: 'facts'}, layoutOf(log))))];
