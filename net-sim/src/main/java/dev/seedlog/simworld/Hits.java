@@ -49,7 +49,13 @@ public final class Hits {
         /** A write was misdirected. */
         MISDIRECTED,
         /** A program read a flipped bit. */
-        BIT_ROT
+        BIT_ROT,
+        /** A request to the object store failed. */
+        STORE_FAILED,
+        /** A request to the object store was late, or its response was lost. */
+        STORE_DELAYED,
+        /** The object store returned other bytes than it has. */
+        STORE_MISREAD
     }
 
     private final long[] counts = new long[Kind.values().length];

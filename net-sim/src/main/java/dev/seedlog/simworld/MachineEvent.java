@@ -76,6 +76,23 @@ public sealed interface MachineEvent extends Event {
         }
     }
 
+    /** A fault hits a share of this node's requests to the object store. */
+    record RequestFault(StoreFault fault, int permille, long durationMs) implements MachineEvent, Summarized {
+        @Override
+        public String summary() {
+            return "object store: " + fault.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " for " + permille / 10
+                    + "% of the requests, for " + durationMs + " ms";
+        }
+    }
+
+    /** A fault has changed, removed or restored an object of a partition. */
+    record ObjectChanged(Subject subject, String url, String effect) implements MachineEvent, Summarized {
+        @Override
+        public String summary() {
+            return "the object " + url.substring(url.lastIndexOf('/') + 1) + " " + effect;
+        }
+    }
+
     /** An operation of the disk has failed. */
     record DiskFault(String summary) implements MachineEvent, Summarized {
     }

@@ -192,6 +192,7 @@ public final class SimObjectStore {
         for (StoreFaults faults : List.of(faults(host), faultsOfAll)) {
             if (faults.hits(fault, url, random)) {
                 hits[fault.ordinal()]++;
+                context.hits().hit(fault.effect());
                 return faults;
             }
         }

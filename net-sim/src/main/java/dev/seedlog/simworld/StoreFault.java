@@ -21,5 +21,13 @@ public enum StoreFault {
     /** The request fails with REJECTED, as for a missing bucket or a wrong key. */
     REJECTION,
     /** A put takes effect although its condition does not hold. */
-    IGNORED_CONDITION
+    IGNORED_CONDITION;
+
+    Hits.Kind effect() {
+        return switch (this) {
+            case DELAY, LOST_RESPONSE, LATE_WRITE -> Hits.Kind.STORE_DELAYED;
+            case FLIPPED_BIT, SHORT_READ -> Hits.Kind.STORE_MISREAD;
+            default -> Hits.Kind.STORE_FAILED;
+        };
+    }
 }

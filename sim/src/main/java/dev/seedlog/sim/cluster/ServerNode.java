@@ -235,7 +235,7 @@ public final class ServerNode {
             }
             formerRegistrations = metadata.processesOf(id()).size();
             Map<String, String> current = settings();
-            Stream.ofNullable(current.get("seedlog.remote.storage.url")).filter(url -> !url.isBlank())
+            Stream.ofNullable(current.get(RunSettings.STORE_URL)).filter(url -> !url.isBlank())
                     .map(url -> (url.startsWith("/") ? "file://" : "") + url.replaceAll("/+$", "") + "/")
                     .forEach(storeUrls::add);
             NodeProgram program = factory.create(current, metadata);

@@ -98,8 +98,9 @@ public final class FaultDraw {
         return switch (kind) {
             case KILL, POWER_CUT, CLEAN_RESTART, LOST_DISK -> 1 + random.nextInt(maxDownMs);
             case CARELESS_OPERATOR -> maxDownMs;
-            // Long durations are as likely as short ones, because clients rarely read old records.
-            case BIT_ROT, MISDIRECTED_WRITE -> 1 + random.nextInt(kind.maxDurationMs());
+            // Long durations are as likely as short ones, because old records and the store are rarely used.
+            case BIT_ROT, MISDIRECTED_WRITE, STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, DAMAGED_OBJECT ->
+                    1 + random.nextInt(kind.maxDurationMs());
             default -> kind.hasDuration() ? mostlyShortMs(random, kind.maxDurationMs()) : 0;
         };
     }

@@ -77,7 +77,15 @@ public enum FaultKind {
     /** A node is killed, and checkpoints, indexes and leader epochs are deleted before the restart. */
     LOST_CHECKPOINTS("lost-checkpoints", null, Scope.NODE, 0),
     /** An operator empties, deletes or restores a log, a segment or a log directory of a stopped broker. */
-    CARELESS_OPERATOR("careless-operator", null, Scope.BROKER, 3_000);
+    CARELESS_OPERATOR("careless-operator", null, Scope.BROKER, 3_000),
+    /** The object store is down or full, throttles, or rejects requests. */
+    STORE_OUTAGE("store-outage", Hits.Kind.STORE_FAILED, Scope.BROKER, 20_000),
+    /** The object store is slow, loses responses, or applies writes after their timeout. */
+    SLOW_STORE("slow-store", Hits.Kind.STORE_DELAYED, Scope.BROKER, 15_000),
+    /** Responses of the object store have a flipped bit, or lack their end. */
+    BAD_STORE_READ("bad-store-read", Hits.Kind.STORE_MISREAD, Scope.BROKER, 10_000),
+    /** A manifest is deleted or damaged, or an object whose records the leader still has. */
+    DAMAGED_OBJECT("damaged-object", null, Scope.BROKER, 12_000);
 
     /** The targets among which the faults of a kind are drawn. */
     enum Scope {
@@ -163,6 +171,11 @@ public enum FaultKind {
     /** Whether it is a compound fault of clusters. */
     public boolean isOfClusters() {
         return this == FAILOVER_CHAIN || this == ISOLATED_LEADER || this == CONTROLLER_CHAIN || this == BLACKOUT;
+    }
+
+    /** Whether it needs tiered storage. */
+    public boolean isOfStore() {
+        return this == STORE_OUTAGE || this == SLOW_STORE || this == BAD_STORE_READ || this == DAMAGED_OBJECT;
     }
 
     /** The kind with this name. */

@@ -139,7 +139,7 @@ public final class PlanDefaults {
                     "transactions", "transformed");
             case LISTS -> new TransactionPlan.ListClient(client, SENDING, transaction("lists"),
                     FETCHING.committedOnly(), "lists", PAUSE_NANOS);
-            case ADMIN -> new AdminPlan(client, PAUSE_NANOS, List.of(AdminAction.values()));
+            case ADMIN -> new AdminPlan(client, PAUSE_NANOS, AdminAction.usual());
             case OPERATOR -> operator(client, plan.topology(), plan.settings().features().version());
         };
     }

@@ -26,6 +26,8 @@ public record RunSettings(
     public static final String AUTHORIZER = "authorizer.class.name";
     /** The configuration for the time over which clients accumulate unused quota. */
     public static final String QUOTA_WINDOWS = "quota.window.num";
+    /** The configuration for tiered storage. */
+    public static final String STORE_URL = "seedlog.remote.storage.url";
     /** The configuration for the number of shards. */
     public static final String SHARDS = "seedlog.shards";
     /** The first log directory of each node; most have no other. */

@@ -30,6 +30,8 @@ public final class SwarmDraw {
     private static final int AUTHORIZED_RUNS = 3;
     /** In one of so many runs, clients have quotas. */
     private static final int QUOTA_RUNS = 4;
+    /** One in so many runs has tiered storage. */
+    private static final int TIERED_RUNS = 3;
 
     private final RandomSource random;
 
@@ -65,6 +67,11 @@ public final class SwarmDraw {
         Plan plan = BudgetDraw.draw(root.fork("budget"), Plan.idle(topology, settings, seed), mix);
         plan = plan.withSettings(drawTuning(root, plan, mix, shards));
         plan = GroupProtocolDraw.applyTo(plan.withWorkload(drawWorkload(root, plan)), root.fork("group protocols"));
+        RandomSource tiers = root.fork("tiers");
+        if (tiers.nextInt(TIERED_RUNS) == 0) {
+            plan = TierDraw.applyTo(plan, tiers);
+            mix = TierDraw.addFaults(mix, root.fork("faults of the store"));
+        }
         plan = plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
         return WindowDraw.addTo(plan, root.fork("windows"));
     }
@@ -233,7 +240,7 @@ public final class SwarmDraw {
         if (cuts) {
             means.put(FaultKind.POWER_CUT, mean);
         }
-        for (FaultKind each : FaultKind.values()) {
+        for (FaultKind each : Stream.of(FaultKind.values()).filter(any -> !any.isOfStore()).toList()) {
             // Each kind is drawn for all seeds, so that a new one changes only those after it.
             long other = SECOND * between(6, 40);
             boolean wanted = chance(each.isOfClusters() ? 50 : 35);

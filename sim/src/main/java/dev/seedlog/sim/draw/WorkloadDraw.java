@@ -200,7 +200,7 @@ public final class WorkloadDraw {
     }
 
     private AdminPlan admin(String name) {
-        Collection<AdminAction> actions = EnumSet.allOf(AdminAction.class);
+        Collection<AdminAction> actions = EnumSet.copyOf(AdminAction.usual());
         actions.removeIf(action -> chance(40));
         List<AdminAction> drawn = new ArrayList<>(actions);
         drawn.add(AdminAction.READ_REGISTER);

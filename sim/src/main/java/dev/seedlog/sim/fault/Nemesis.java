@@ -48,6 +48,8 @@ public final class Nemesis {
     private final ClientKills clientKills;
     private final CarelessOperator careless;
     private final NetworkFaults network;
+    private final ObjectStoreFaults store;
+    private final ObjectDamage objectDamage;
     private final LeaderFaults leaders;
     private final QuorumFaults quorum;
     private final WindowFaults windows;
@@ -76,6 +78,8 @@ public final class Nemesis {
         this.clientKills = new ClientKills(site, clients.killable());
         this.careless = new CarelessOperator(site, cluster, nodes, machines);
         this.network = new NetworkFaults(site);
+        this.store = new ObjectStoreFaults(site, cluster);
+        this.objectDamage = new ObjectDamage(site, cluster);
         TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
         this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
         this.quorum = new QuorumFaults(site, events, steps);
@@ -162,6 +166,10 @@ public final class Nemesis {
             case LOST_DISK -> node(machine).loss().lose(nanos, random);
             case LOST_CHECKPOINTS -> node(machine).checkpoints().lose(random);
             case CARELESS_OPERATOR -> careless.act(server(machine), fault.durationMs(), random);
+            case STORE_OUTAGE -> store.fail(machine, nanos, random);
+            case SLOW_STORE -> store.delay(machine, nanos, random);
+            case BAD_STORE_READ -> store.damageReads(machine, nanos, random);
+            case DAMAGED_OBJECT -> objectDamage.damage(server(machine), nanos, random);
             case FAILOVER_CHAIN -> leaders.chain((Target.Leader) fault.target(), random);
             case ISOLATED_LEADER -> leaders.isolate((Target.Leader) fault.target(), random);
             case CONTROLLER_CHAIN -> quorum.chain(random);

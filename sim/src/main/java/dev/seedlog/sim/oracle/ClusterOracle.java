@@ -80,6 +80,8 @@ public final class ClusterOracle {
         mayHaveGaps |= event instanceof RepairEvent.GaveUpRange;
         if (event instanceof MachineEvent.FileChanged file) {
             decisions.onFault(node, file.path());
+        } else if (event instanceof MachineEvent.ObjectChanged object) {
+            tiers().onFault(object.url());
         } else if (event instanceof MachineEvent) {
             replicas.onClocks();
         } else if (event instanceof LogEvent.Compacted compacted) {

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.oracle;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.Subject;
@@ -62,6 +64,13 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
 
     void allowDamagedObjects(String topic) {
         damagedTopics.add(topic);
+    }
+
+    /** A fault of the plan has changed an object. */
+    void onFault(String url) {
+        ObjectUrl object = requireNonNull(ObjectUrl.parse(url));
+        partition(object.topicId(), object.partition()).isManifestDamaged |=
+                object.file().equals(BucketLayout.MANIFEST);
     }
 
     boolean mayBeDamaged(String topic) {
@@ -145,7 +154,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         RemoteSegments listed = next.segments();
         String subject = node + " writes a manifest of " + partition + " in epoch " + next.leaderEpoch();
         // A damaged manifest fences no leader, and a rebuilt one lacks the segments that are damaged.
-        if (last != null && !mayBeDamaged(topic.name())) {
+        if (last != null && !uploaded.isManifestDamaged && !mayBeDamaged(topic.name())) {
             checkSuccessor(last, next, (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset),
                     subject + ", " + what));
         }
@@ -162,6 +171,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         }
         checkStart(node, topic, next, subject);
         uploaded.manifest = next;
+        uploaded.isManifestDamaged = false;
         uploaded.expiredBelow = Math.max(uploaded.expiredBelow, listed.startOffset());
         uploaded.maxListedEnd = Math.max(uploaded.maxListedEnd, listed.endOffset());
     }

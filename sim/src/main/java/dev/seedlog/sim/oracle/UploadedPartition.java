@@ -14,6 +14,8 @@ final class UploadedPartition {
     String prefix = "";
     /** The manifest that was written last. */
     @Nullable PartitionManifest manifest;
+    /** Whether a fault has damaged that manifest. */
+    boolean isManifestDamaged;
     /** The records below this offset need not be in any tier. */
     long expiredBelow;
     /** The largest end of any manifest. Replicas may delete their records below it. */

@@ -82,6 +82,14 @@ public final class Totals {
         SETTINGS("settings written"),
         /** ListOffsets responses with a log start offset above 0. */
         MOVED_STARTS("partitions without their oldest records"),
+        /** Segments that a manifest has begun to list. */
+        UPLOADS("segments uploaded"),
+        /** Reads of records from the object store. */
+        REMOTE_READS("reads of uploaded records"),
+        /** Followers that began their logs after uploaded records. */
+        SKIPPED_UPLOADS("replicas begun after uploaded records"),
+        /** Objects of segments that sweeps have deleted. */
+        SWEPT_OBJECTS("objects swept"),
         /** Topics that brokers have created automatically. */
         TOPICS_USED("topics created by use"),
         /** Completed reassignments. */

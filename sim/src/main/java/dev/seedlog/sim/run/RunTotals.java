@@ -93,6 +93,10 @@ final class RunTotals {
 
     void addWorld(SimWorld world) {
         totals.add(Count.TORN_ENDS, world.probes().count("log.recovery.cut"));
+        totals.add(Count.UPLOADS, world.probes().count("tier.segment.uploaded"));
+        totals.add(Count.REMOTE_READS, world.probes().count("tier.read"));
+        totals.add(Count.SKIPPED_UPLOADS, world.probes().count("tier.follower.restarted"));
+        totals.add(Count.SWEPT_OBJECTS, world.probes().count("tier.object.deleted"));
         totals.addProbes(world.probes().totals()).addPaths(world.faults().taken());
     }
 }

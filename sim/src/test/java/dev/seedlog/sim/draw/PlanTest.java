@@ -2,6 +2,7 @@ package dev.seedlog.sim.draw;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.NodeProgram;
@@ -10,6 +11,7 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.sim.draw.Fault.Scheduled;
 import dev.seedlog.sim.draw.Fault.Timing;
 import dev.seedlog.sim.report.SeedResult;
+import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.sim.workload.ClientPrograms;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Plans and faults are values, and a run is a function of them. */
@@ -54,6 +57,19 @@ class PlanTest {
             SwarmDraw.draw(seed).faults().forEach(fault -> drawn.add(fault.kind()));
         }
         assertEquals(EnumSet.allOf(FaultKind.class), drawn);
+    }
+
+    @Test
+    void aTieredPlanReadsUploadedRecordsAndShrinksToOneWithoutAStore() {
+        Plan tiered = LongStream.iterate(1, seed -> seed + 1).mapToObj(SwarmDraw::draw)
+                .filter(plan -> plan.has(FaultKind.STORE_OUTAGE) && plan.topology().isSole()).findFirst().orElseThrow();
+
+        SeedResult with = SeedRun.run(tiered);
+        SeedResult without = SeedRun.run(SimplerPlans.of(tiered).get(0));
+
+        assertEquals(List.of(Verdict.OK, Verdict.OK), List.of(with.verdict(), without.verdict()));
+        assertTrue(with.totals().get(Totals.Count.REMOTE_READS) > 0);
+        assertEquals(0, without.totals().get(Totals.Count.UPLOADS));
     }
 
     @Test

@@ -7,8 +7,10 @@ import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.FaultMix;
 import dev.seedlog.sim.draw.FaultTargets;
 import dev.seedlog.sim.draw.Plan;
+import dev.seedlog.sim.draw.RunSettings;
 import dev.seedlog.sim.draw.SimTopology;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.draw.TierDraw;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.run.SeedRun;
 import dev.seedlog.sim.workload.plan.ClusterAction;
@@ -41,6 +43,9 @@ public final class SingleFault {
 
     private static Plan plan(long seed, FaultKind kind) {
         Plan drawn = SwarmDraw.draw(seed);
+        if (kind != null && kind.isOfStore() && !drawn.settings().node().containsKey(RunSettings.STORE_URL)) {
+            drawn = TierDraw.applyTo(drawn, new SeededRandom(seed).fork("tiers"));
+        }
         boolean replicated = losesRecords(kind) || kind != null && kind.isOfClusters();
         WorkloadPlan work = withStaticVoters(drawn.workload());
         Plan calm = new Plan(replicated ? cluster(kind) : SimTopology.SOLE, drawn.settings().withBeyondBudget(false),

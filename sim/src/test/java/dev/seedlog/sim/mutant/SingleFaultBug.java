@@ -52,6 +52,14 @@ enum SingleFaultBug {
     MISSING_SEGMENT_OVERLOOKED(Bug.in("log.recovery.MissingSegments", "check/0", PlantedBugs.Nothing.class)),
     /** Only eight producer ids exist, and are used again. */
     PRODUCER_IDS_COME_ROUND(Bug.in("server.txn.ProducerIdBlocks", "next/0", PlantedBugs.IdsComeRound.class)),
+    /** A task ends when the object store fails one of its requests. */
+    STORE_REQUEST_ABANDONED(Bug.in("tier.TaskSteps", "retry/2", PlantedBugs.Nothing.class)),
+    /** A manifest is put without a condition, so a late put replaces a newer one. */
+    LATE_MANIFEST_WINS(Bug.in("tier.ManifestOwner", "put/2", PlantedTieringBugs.Unconditional.class)),
+    /** An object counts as damaged after one damaged response. */
+    ONE_BAD_READ_BELIEVED(Bug.in("tier.DamagedReads", "confirms/1", PlantedBugs.Always.class)),
+    /** A rebuilt manifest lists none of the uploaded segments. */
+    REBUILT_WITHOUT_INDEXES(Bug.in("tier.SegmentChain", "add/1", PlantedBugs.Nothing.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug()),
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */

@@ -92,6 +92,7 @@ public final class AdminProgram implements NodeProgram {
                     }
                 }
                 case CHANGE_LIMITS -> topics.changeLimits(topic);
+                case CHANGE_TIERING -> topics.changeTiering(topic);
                 case DELETE_RECORDS -> records.deleteSome(topic, partitions, id);
                 case LIST_OFFSETS -> records.askBounds(topic, partitions, id);
                 case DESCRIBE_GROUPS -> groups.describe();

@@ -9,6 +9,7 @@ import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RegisterOp;
 import dev.seedlog.sim.workload.plan.TopicPlan;
+import dev.seedlog.sim.workload.plan.TopicTiers;
 import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
 import java.util.List;
@@ -80,7 +81,7 @@ final class TopicActions {
     }
 
     void changeLimits(TopicPlan topic) {
-        if (topic.kind() == TopicPlan.Kind.SHRINKING || topic.churned()) {
+        if (mayShrink(topic)) {
             Map<String, String> changes = new TreeMap<>();
             switch (random.nextInt(4)) {
                 case 0 -> changes.put("retention.ms", pick("-1", "2000", "20000"));
@@ -88,9 +89,27 @@ final class TopicActions {
                 case 2 -> changes.put("segment.ms", pick("1000", "5000", null));
                 default -> changes.put("max.message.bytes", pick("500", "3000", null));
             }
-            admin.call(ConfigCalls.alterTopic(topic.name(), changes), new Expected<>(workload.recorder(),
-                    "changing " + changes + " of " + topic.name(), gone(topic), done -> {}, (error, certain) -> {}));
+            alter(topic, changes);
         }
+    }
+
+    void changeTiering(TopicPlan topic) {
+        if (!topic.compacted()) {
+            alter(topic, switch (random.nextInt(mayShrink(topic) ? 6 : 4)) {
+                case 0 -> TopicTiers.withoutUploads();
+                case 1, 2, 3 -> TopicTiers.on(random);
+                default -> TopicTiers.off();
+            });
+        }
+    }
+
+    private static boolean mayShrink(TopicPlan topic) {
+        return topic.kind() == TopicPlan.Kind.SHRINKING || topic.churned();
+    }
+
+    private void alter(TopicPlan topic, Map<String, String> changes) {
+        admin.call(ConfigCalls.alterTopic(topic.name(), changes), new Expected<>(workload.recorder(),
+                "changing " + changes + " of " + topic.name(), gone(topic), done -> {}, (error, certain) -> {}));
     }
 
     private @Nullable String pick(@Nullable String... values) {

@@ -1,5 +1,8 @@
 package dev.seedlog.sim.workload.plan;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The actions of an administrator. */
 public enum AdminAction {
     /** Deletes a topic, or creates it again. */
@@ -19,5 +22,12 @@ public enum AdminAction {
     /** Lists the groups and describes one. */
     DESCRIBE_GROUPS,
     /** Deletes a committed offset or an empty group. */
-    DELETE_GROUP
+    DELETE_GROUP,
+    /** Turns tiering on, stops the uploads, or turns it off for a topic that may lose its oldest records. */
+    CHANGE_TIERING;
+
+    /** The actions that need no object store. */
+    public static List<AdminAction> usual() {
+        return Stream.of(values()).filter(action -> action != CHANGE_TIERING).toList();
+    }
 }

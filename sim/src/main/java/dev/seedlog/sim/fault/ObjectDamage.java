@@ -1,0 +1,128 @@
+package dev.seedlog.sim.fault;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.sim.cluster.ReplicaLog;
+import dev.seedlog.sim.cluster.ServerCluster;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.FaultKind;
+import dev.seedlog.sim.draw.RunSettings;
+import dev.seedlog.simworld.MachineEvent;
+import dev.seedlog.simworld.SimObjectStore;
+import dev.seedlog.tier.bucket.BadObjectException;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.SegmentName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Damages a manifest, which its leader must rebuild, or an object whose records the leader still has and can upload
+ * again. The leader may fail first, so an object that is still listed in the end is restored. A partition has one
+ * damage at a time, because a rebuild skips a damaged segment.
+ */
+final class ObjectDamage {
+
+    private final FaultSite site;
+    private final ServerCluster cluster;
+    private final SimObjectStore store;
+    private final Set<String> prefixesWithDamage = new HashSet<>();
+
+    private record Victim(ServerNode leader, TopicPartition partition, String prefix) {
+    }
+
+    ObjectDamage(FaultSite site, ServerCluster cluster) {
+        this.site = site;
+        this.cluster = cluster;
+        this.store = site.world().objectStore();
+    }
+
+    /** Damages an object of a partition that this broker leads. */
+    FaultOutcome damage(ServerNode leader, long nanos, RandomSource random) {
+        List<Victim> victims = ledBy(leader);
+        if (victims.isEmpty()) {
+            return FaultOutcome.skipped("the broker leads no partition with intact objects");
+        }
+        Victim victim = FaultSite.one(victims, random);
+        List<String> replaceable = replaceable(victim);
+        if (replaceable.isEmpty() || random.nextInt(3) == 0) {
+            damage(victim, victim.prefix + BucketLayout.MANIFEST, random.nextInt(3), random);
+        } else {
+            String url = FaultSite.one(replaceable, random);
+            byte[] content = requireNonNull(store.read(url));
+            // A listing does not show a flipped bit, so the replicas would delete their copies.
+            damage(victim, url, random.nextInt(2), random);
+            prefixesWithDamage.add(victim.prefix);
+            site.world().in(nanos, () -> restore(victim, url, content));
+        }
+        site.episodes().happened(FaultKind.DAMAGED_OBJECT);
+        return FaultOutcome.HIT;
+    }
+
+    private void damage(Victim victim, String url, int way, RandomSource random) {
+        int position = random.nextInt(requireNonNull(store.read(url)).length);
+        switch (way) {
+            case 0 -> store.delete(url);
+            case 1 -> store.truncate(url, position);
+            default -> store.flipBit(url, position);
+        }
+        report(victim, url, List.of("is deleted", "is cut at byte " + position, "has a flipped bit").get(way));
+    }
+
+    private void restore(Victim victim, String url, byte[] content) {
+        prefixesWithDamage.remove(victim.prefix);
+        PartitionManifest manifest = manifestAt(victim.prefix);
+        if (manifest != null && manifest.segments().lists(requireNonNull(SegmentName.ofKey(url)))) {
+            store.write(url, content);
+            report(victim, url, "is restored");
+        }
+    }
+
+    private void report(Victim victim, String url, String effect) {
+        site.world().report(victim.leader.node().name(),
+                new MachineEvent.ObjectChanged(Subject.of(victim.partition), url, effect));
+    }
+
+    private List<Victim> ledBy(ServerNode leader) {
+        List<Victim> victims = new ArrayList<>();
+        String location = leader.setting(RunSettings.STORE_URL, "") + "/";
+        for (TopicImage topic : cluster.metadata().newest().topics().byId().values()) {
+            topic.partitions().forEach((index, state) -> {
+                TopicPartition partition = new TopicPartition(topic.name(), index);
+                String prefix = location + BucketLayout.partitionPrefix(partition, topic.id());
+                PartitionManifest manifest = state.leader() == leader.id() ? manifestAt(prefix) : null;
+                if (manifest != null && !manifest.isDisabled() && !prefixesWithDamage.contains(prefix)) {
+                    victims.add(new Victim(leader, partition, prefix));
+                }
+            });
+        }
+        return victims;
+    }
+
+    /** The listed objects whose records are on the leader's disk. */
+    private List<String> replaceable(Victim victim) {
+        ServerNode leader = victim.leader;
+        String directory = leader.directoryOf(victim.partition);
+        long localStart = directory == null ? Long.MAX_VALUE : ReplicaLog.firstOffset(leader.node().disk(), directory);
+        return requireNonNull(manifestAt(victim.prefix)).segments().all().stream()
+                .filter(segment -> segment.baseOffset() >= localStart)
+                .flatMap(segment -> store.urls(victim.prefix + segment.name()).stream()).toList();
+    }
+
+    /** The stored manifest; null if it is missing or damaged. */
+    private @Nullable PartitionManifest manifestAt(String prefix) {
+        byte[] content = store.read(prefix + BucketLayout.MANIFEST);
+        try {
+            return content == null ? null : PartitionManifest.decode(content);
+        } catch (BadObjectException e) {
+            return null;
+        }
+    }
+}
