@@ -79,7 +79,7 @@ public final class Nemesis {
         this.careless = new CarelessOperator(site, cluster, nodes, machines);
         this.network = new NetworkFaults(site);
         this.store = new ObjectStoreFaults(site, cluster);
-        this.objectDamage = new ObjectDamage(site, cluster);
+        this.objectDamage = new ObjectDamage(site, cluster, recorder);
         TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
         this.leaders = new LeaderFaults(site, cluster.metadata(), events, steps);
         this.quorum = new QuorumFaults(site, events, steps);

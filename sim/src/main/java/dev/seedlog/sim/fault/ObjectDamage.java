@@ -2,6 +2,7 @@ package dev.seedlog.sim.fault;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.event.Subject;
@@ -11,6 +12,7 @@ import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.draw.RunSettings;
+import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimObjectStore;
 import dev.seedlog.tier.bucket.BadObjectException;
@@ -30,7 +32,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObjectDamage {
 
+    /** A broker remembers a failed read for its backoff, and the response may be delayed. */
+    private static final long REMEMBERED_NANOS = Nanos.ofSeconds(20);
+
     private final FaultSite site;
+    private final Recorder recorder;
     private final ServerCluster cluster;
     private final SimObjectStore store;
     private final Set<String> prefixesWithDamage = new HashSet<>();
@@ -38,8 +44,9 @@ final class ObjectDamage {
     private record Victim(ServerNode leader, TopicPartition partition, String prefix) {
     }
 
-    ObjectDamage(FaultSite site, ServerCluster cluster) {
+    ObjectDamage(FaultSite site, ServerCluster cluster, Recorder recorder) {
         this.site = site;
+        this.recorder = recorder;
         this.cluster = cluster;
         this.store = site.world().objectStore();
     }
@@ -60,6 +67,8 @@ final class ObjectDamage {
             // A listing does not show a flipped bit, so the replicas would delete their copies.
             damage(victim, url, random.nextInt(2), random);
             prefixesWithDamage.add(victim.prefix);
+            // Kafka's consumer throws if the next leader responds with CORRUPT_MESSAGE.
+            recorder.damagedAtLeastUntil(victim.partition, site.world().nowNanos() + nanos + REMEMBERED_NANOS);
             site.world().in(nanos, () -> restore(victim, url, content));
         }
         site.episodes().happened(FaultKind.DAMAGED_OBJECT);

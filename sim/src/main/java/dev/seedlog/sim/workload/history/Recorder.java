@@ -319,6 +319,11 @@ public final class Recorder {
         damagedUntilNanos.put(partition, untilNanos);
     }
 
+    /** Extends the time in which a partition may be {@linkplain #damaged damaged}. */
+    public void damagedAtLeastUntil(TopicPartition partition, long untilNanos) {
+        damagedUntilNanos.merge(partition, untilNanos, Math::max);
+    }
+
     /** Records that a client has read corrupt data. This is a violation unless the partition may be damaged. */
     public void corrupt(TopicPartition partition, long position, String what) {
         if (damagedUntilNanos.getOrDefault(partition, Long.MIN_VALUE) < nowNanos.getAsLong()) {
