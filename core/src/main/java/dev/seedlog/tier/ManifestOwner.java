@@ -202,7 +202,8 @@ final class ManifestOwner {
             boolean isEmpty = stored == null && found.maxLeaderEpoch() < 0 && !found.isRestored();
             if (found.maxLeaderEpoch() > leaderEpoch) {
                 onFenced(found.maxLeaderEpoch());
-            } else if (isEmpty && tier.expectsObjects()) {
+            } else if (isEmpty && condition.equals(PutCondition.IF_ABSENT) && tier.expectsObjects()) {
+                // A damaged manifest shows that the location is right. All its segments may have expired.
                 steps.retry(new StoreError(StoreError.Kind.NOT_FOUND, url(), "it is lost with all segments, although"
                         + " this broker has deleted uploaded records; check seedlog.remote.storage.url. If the objects"
                         + " are lost, turn tiered storage off for the topic, and on again"), this::read);
