@@ -60,7 +60,10 @@ final class ObjectDamage {
         Victim victim = FaultSite.one(victims, random);
         List<String> replaceable = replaceable(victim);
         if (replaceable.isEmpty() || random.nextInt(3) == 0) {
-            damage(victim, victim.prefix + BucketLayout.MANIFEST, random.nextInt(3), random);
+            // A leader that finds no object at all suspects a wrong location, and waits for an operator.
+            boolean mayDelete = !requireNonNull(manifestAt(victim.prefix)).segments().all().isEmpty();
+            damage(victim, victim.prefix + BucketLayout.MANIFEST, mayDelete ? random.nextInt(3) : 1 + random.nextInt(2),
+                    random);
         } else {
             String url = FaultSite.one(replaceable, random);
             byte[] content = requireNonNull(store.read(url));
