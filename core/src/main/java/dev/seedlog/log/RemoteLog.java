@@ -78,9 +78,11 @@ public interface RemoteLog {
      *
      * @param minOffset the lowest offset that will do
      * @param leaderEpoch the epoch of the leader; a manifest of another one is not used
-     * @param done called in a later turn, with null if the search has failed
+     * @param ofLeader the state at {@code minOffset}, if the leader has sent it. Then the search does not fail
+     * @param done gets null if the search has failed
      */
-    void findRestartPoint(long minOffset, int leaderEpoch, Consumer<@Nullable RestartPoint> done);
+    void findRestartPoint(long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
+            Consumer<@Nullable RestartPoint> done);
 
     /**
      * An offset at which a follower can begin its log.

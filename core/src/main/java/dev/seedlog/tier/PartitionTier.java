@@ -11,6 +11,7 @@ import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
+import dev.seedlog.log.producer.ProducerSnapshot;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
@@ -289,8 +290,9 @@ final class PartitionTier implements RemoteLog {
     }
 
     @Override
-    public void findRestartPoint(long minOffset, int leaderEpoch, Consumer<@Nullable RestartPoint> done) {
-        new RestartSearch(this, minOffset, leaderEpoch, done).start();
+    public void findRestartPoint(long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
+            Consumer<@Nullable RestartPoint> done) {
+        new RestartSearch(this, minOffset, leaderEpoch, ofLeader, done).start();
     }
 
     @Override

@@ -19,27 +19,33 @@ final class RestartSearch {
     private final TaskSteps steps;
     private final long minOffset;
     private final int leaderEpoch;
+    private final @Nullable ProducerSnapshot ofLeader;
     private final Consumer<RemoteLog.@Nullable RestartPoint> done;
 
     /** Prepares a search as {@link RemoteLog#findRestartPoint} describes it. */
-    RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch,
+    RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
             Consumer<RemoteLog.@Nullable RestartPoint> done) {
         this.tier = tier;
         this.steps = new TaskSteps(tier.context, "read the producers for a follower");
         this.minOffset = minOffset;
         this.leaderEpoch = leaderEpoch;
+        this.ofLeader = ofLeader;
         this.done = done;
     }
 
     void start() {
         tier.count(TierMeter.RESTART_REQUESTS, 1);
-        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, this::fail));
+        if (ofLeader != null && !tier.context.settings.skipsAllUploaded()) {
+            steps.run(this::endWithoutStore);
+        } else {
+            tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, this::fail));
+        }
     }
 
     private void onManifest(PartitionManifest manifest) {
         if (manifest.leaderEpoch() != leaderEpoch) {
             // Until the leader has claimed it, the manifest may describe another history than its log.
-            done.accept(null);
+            endWithoutStore();
             return;
         }
         RemoteSegments uploaded = manifest.segments();
@@ -52,7 +58,7 @@ final class RestartSearch {
     private void tryNext(Deque<RemoteSegment> candidates, int epochBefore) {
         RemoteSegment segment = tier.context.settings.skipsAllUploaded() ? candidates.pollLast() : candidates.poll();
         if (segment == null) {
-            succeed(ProducerSnapshot.of(minOffset, List.of()), epochBefore);
+            succeed(ofLeader != null ? ofLeader : ProducerSnapshot.of(minOffset, List.of()), epochBefore);
             return;
         }
         tier.objects.readIndex(segment, steps.then(index -> {
@@ -84,6 +90,14 @@ final class RestartSearch {
     private void fail(StoreError error) {
         tier.count(TierMeter.RESTART_ERRORS, 1);
         steps.logFailure(error);
-        done.accept(null);
+        endWithoutStore();
+    }
+
+    private void endWithoutStore() {
+        if (ofLeader == null) {
+            done.accept(null);
+        } else {
+            succeed(ofLeader, -1);
+        }
     }
 }

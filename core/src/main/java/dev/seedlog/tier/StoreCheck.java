@@ -8,6 +8,7 @@ import dev.seedlog.env.store.StoreError;
 import dev.seedlog.tier.bucket.BucketLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,8 @@ final class StoreCheck {
     private final TaskSteps steps;
     private final String probeKey;
     private String clusterId = "";
+    /** The owner in the last read. */
+    private @Nullable String lastOwner;
     private boolean isPassed;
 
     StoreCheck(TierContext context, int nodeId) {
@@ -63,7 +66,12 @@ final class StoreCheck {
     private void onOwner(ObjectContent content) {
         String owner = new String(content.bytes(), StandardCharsets.UTF_8).strip();
         if (owner.equals(clusterId)) {
+            lastOwner = clusterId;
             probe(this::pass);
+        } else if (!owner.equals(lastOwner)) {
+            // The response may have been damaged on its way.
+            lastOwner = owner;
+            steps.retry(this::readOwner);
         } else {
             reject(BucketLayout.CLUSTER, "the location belongs to cluster " + owner.replaceAll("[^ -~]", "?")
                     + ", and this is " + clusterId + "; give seedlog.remote.storage.url a prefix of its own, and use"

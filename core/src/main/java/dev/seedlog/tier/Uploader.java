@@ -1,5 +1,7 @@
 package dev.seedlog.tier;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.tier.bucket.PartitionManifest;
@@ -121,10 +123,13 @@ final class Uploader {
     }
 
     private void onFailed(StoreError error) {
-        tier.context.env.probes().hit("tier.upload.failed");
-        tier.count(TierMeter.COPY_ERRORS, 1);
+        // Retention or DeleteRecords may have overtaken the upload. That is no failure of the store.
+        if (requireNonNull(upload).name().baseOffset() >= tier.log.logStartOffset()) {
+            tier.context.env.probes().hit("tier.upload.failed");
+            tier.count(TierMeter.COPY_ERRORS, 1);
+            backOff(error);
+        }
         upload = null;
-        backOff(error);
         tier.context.uploads.release();
         onLeftovers.run();
     }

@@ -4,6 +4,8 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.replica.served.ProducersField;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireFormatException;
@@ -11,14 +13,16 @@ import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.ListOffsetsResponse;
 import dev.seedlog.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles OFFSET_OUT_OF_RANGE for a follower. It asks for the leader's log end offset. If that is lower than this
  * log's, after an unclean election, the log is truncated to it. If the leader's log starts after the end of this one,
  * because records were deleted, the log is emptied and starts there.
  *
- * <p>After OFFSET_MOVED_TO_TIERED_STORAGE it asks for the leader's first local offset. The log then starts at the end
- * of an uploaded segment, there or later, with the producers' state from the object store (KIP-405).
+ * <p>After OFFSET_MOVED_TO_TIERED_STORAGE it asks for the leader's first local offset. The log then starts there,
+ * with the producers' state from the leader. Without that state it starts at the end of an uploaded segment, with the
+ * state from the object store (KIP-405).
  */
 final class OffsetLocator {
 
@@ -64,10 +68,10 @@ final class OffsetLocator {
     /** Starts the search for the producers of the records before an empty log. */
     void locateProducers(FollowedPartition partition) {
         partition.become(PartitionFetchState.LOCATING);
-        restartFrom(partition, partition.log().logEndOffset());
+        restartFrom(partition, partition.log().logEndOffset(), null);
     }
 
-    private void takeLocalStart(FollowedPartition partition, long offset) {
+    private void takeLocalStart(FollowedPartition partition, long offset, @Nullable ProducerSnapshot producers) {
         FollowerRepair repair = partition.repair();
         if (repair != null && partition.fetchOffset() < offset && offset <= partition.log().logEndOffset()) {
             // The object store has the damaged records.
@@ -76,20 +80,21 @@ final class OffsetLocator {
             partition.become(PartitionFetchState.FETCHING);
             listener.onLocated(partition);
         } else if (offset >= partition.fetchOffset()) {
-            restartFrom(partition, offset);
+            // Only the manifest can tell whether records after that offset have to go.
+            restartFrom(partition, offset, offset >= partition.log().logEndOffset() ? producers : null);
         } else {
             listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
         }
     }
 
-    private void restartFrom(FollowedPartition partition, long minOffset) {
+    private void restartFrom(FollowedPartition partition, long minOffset, @Nullable ProducerSnapshot ofLeader) {
         RemoteLog remote = partition.log().tiers().remote();
         if (remote == null) {
             // This broker has yet to learn that the topic is tiered.
             listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
             return;
         }
-        remote.findRestartPoint(minOffset, partition.leaderEpoch(), point -> {
+        remote.findRestartPoint(minOffset, partition.leaderEpoch(), ofLeader, point -> {
             if (partition.state() != PartitionFetchState.LOCATING) {
                 return;
             } else if (point == null || partition.continues(minOffset, point.epochBefore())) {
@@ -121,7 +126,7 @@ final class OffsetLocator {
         long offset = response.offset();
         long end = partition.log().logEndOffset();
         if (timestamp == EARLIEST_LOCAL) {
-            takeLocalStart(partition, offset);
+            takeLocalStart(partition, offset, ProducersField.in(response.unknownTaggedFields(), offset));
         } else if (timestamp == LATEST && offset >= 0 && offset < end) {
             partition.truncateTo(offset);
             listener.onLocated(partition);

@@ -25,6 +25,7 @@ import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
+import dev.seedlog.replica.served.ProducersField;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
@@ -236,6 +237,10 @@ final class ListOffsetsHandler {
                 // Followers get the log end offset, including uncommitted records.
                 return respond(asked, ErrorCode.NONE,
                         new OffsetFound(leader.log().logEndOffset(), NOTHING, leader.leaderEpoch()), version);
+            }
+            if (request.replicaId() >= 0 && asked.timestamp() == EARLIEST_LOCAL && named.size() == 1) {
+                return respond(asked, ErrorCode.NONE, requireNonNull(find(leader, EARLIEST_LOCAL, with)), version)
+                        .toBuilder().unknownTaggedFields(ProducersField.of(leader.log())).build();
             }
             if (inSlices != leader) {
                 wasEndKnown = leader.isEndOffsetKnown();

@@ -284,9 +284,21 @@ class BadStoreTest {
     }
 
     @Test
-    void aNewReplicaWaitsForTheStoreAndSkipsADamagedIndex() {
+    void aReplicaBehindTheLocalLogOfItsLeaderRejoinsDuringAnOutage() {
+        try (var t = TieredTopic.on(2)) {
+            t.cluster.node(2).stop();
+            t.produce(35).awaitLocalStart(30).fail(StoreFault.OUTAGE);
+            t.cluster.node(1).restart().awaitServing();
+            t.cluster.node(2).start();
+            t.cluster.awaitIsr(NAME, 0, List.of(1, 2));
+        }
+    }
+
+    @Test
+    void aNewReplicaNeedsTheStoreIfItsLeaderLacksTheSnapshotAndSkipsADamagedIndex() {
         try (var t = TieredTopic.cluster(2).create("local.retention.bytes", "1100")) {
             t.produce(35).awaitLocalStart(20).awaitUploaded(30);
+            t.leader().disk().lose(t.leader().server().directoryOf(PARTITION) + "/00000000000000000020.snapshot");
             Damage.FLIPPED.apply(t, t.urls(".index").get(1), "");
             t.fail(StoreFault.OUTAGE);
             assertTrue(t.cluster.call(PlacementCalls.reassign(PARTITION, List.of(1, 2))).isOk());
