@@ -64,7 +64,7 @@ final class CompactableStorage implements CompactableLog {
 
     @Override
     public long cleanableEndOffset() {
-        return Math.min(log.lastStableOffset(), log.recoveryPoint);
+        return Math.min(log.settledOffset(), log.recoveryPoint);
     }
 
     @Override

@@ -58,6 +58,11 @@ public final class LocalTier {
         return parts;
     }
 
+    /** The limit for uploads: the last stable offset, once that is certain. */
+    public long settledOffset() {
+        return log.state().settledOffset();
+    }
+
     /** The size of the batches from an offset on. */
     public long bytesFrom(long offset) {
         SegmentList segments = log.state().segments;

@@ -236,6 +236,11 @@ final class LogState implements LogView {
         return Math.min(highWatermark, Math.max(firstUnstable, logStartOffset));
     }
 
+    /** The end of the records that compaction and uploads may treat as final. No truncation can take their markers. */
+    long settledOffset() {
+        return producers.mayMissUncommittedMarker(highWatermark) ? logStartOffset : lastStableOffset();
+    }
+
     /**
      * The high watermark for the directory's checkpoint. Where acknowledgements imply a flush, it is at most the
      * flushed end: a replica that catches up has committed records that a power cut may still take.

@@ -39,6 +39,8 @@ public final class ProducerStates {
     private final TreeMap<Long, Transaction> unreplicated = new TreeMap<>();
     private final EndTransactionMarkerReader marker = new EndTransactionMarkerReader();
 
+    /** The offset of the loaded snapshot if it follows a marker, otherwise 0. */
+    private long loadedMarkersBelow;
     private int newProducers;
     private long duplicateFirstOffset;
     private long duplicateLastOffset;
@@ -269,6 +271,7 @@ public final class ProducerStates {
         clear();
         for (ProducerEntry entry : entries) {
             producers.put(entry.producerId, entry);
+            loadedMarkersBelow = entry.coordinatorEpoch >= 0 ? offset : loadedMarkersBelow;
             if (entry.transactionFirstOffset != ProducerEntry.NO_TRANSACTION) {
                 ongoing.put(entry.transactionFirstOffset,
                         new Transaction(entry.producerId, entry.transactionFirstOffset, -1, false));
@@ -286,6 +289,7 @@ public final class ProducerStates {
         producers.clear();
         ongoing.clear();
         unreplicated.clear();
+        loadedMarkersBelow = 0;
     }
 
     /**
@@ -316,6 +320,14 @@ public final class ProducerStates {
     /** The first offset of a transaction without a committed marker, or {@link Long#MAX_VALUE}. */
     public long firstUnstableOffset() {
         return unreplicated.isEmpty() ? firstOpenOffset() : Math.min(firstOpenOffset(), unreplicated.firstKey());
+    }
+
+    /**
+     * Whether {@link #firstUnstableOffset} may miss a transaction. A snapshot has none whose marker is written, even if
+     * that is above the high watermark.
+     */
+    public boolean mayMissUncommittedMarker(long highWatermark) {
+        return highWatermark < loadedMarkersBelow;
     }
 
     /** The first offset of the transactions without a marker; {@link Long#MAX_VALUE} if there is none. */

@@ -199,6 +199,26 @@ class LogCleanerTest {
         return new RecordBatch().wrap(header, 0);
     }
 
+    /** A snapshot has no trace of a transaction whose marker is written, but not committed (seed 1175). */
+    @Test
+    void afterARestartNothingIsCompactedWhileAMarkerMayStillBeTruncated() {
+        compacted.put("a=1");
+        compacted.putBy(7, 0, true, "a=2");
+        compacted.roll();
+        long markerOffset = compacted.log.logEndOffset();
+        compacted.end(7, true);
+        compacted.roll();
+        compacted.cleaner.stop();
+        compacted.world.stop();
+        compacted.restart();
+        compacted.log.highWatermark(markerOffset);
+        compacted.clean();
+        assertEquals("[0:a=1, 1:a=2]", entries());
+        compacted.log.highWatermark(compacted.log.logEndOffset());
+        compacted.clean();
+        assertEquals("[1:a=2]", entries());
+    }
+
     @Test
     void removesAbortedRecordsFirstAndTheirMarkersLater() {
         compacted.put("a=1", "b=1");
