@@ -3,6 +3,7 @@ package dev.seedlog.controller;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
@@ -261,6 +262,18 @@ public final class AlterConfigsHandler {
         }
         schema.validate(validated, resource, after);
         changes.forEach((key, value) -> requireOneMinIsr(resource, key, value));
+        requireSameRestoredOffsets(resource, after);
+    }
+
+    /** A new replica starts at its restored offset. In an existing topic, it would join the ISR without records. */
+    private void requireSameRestoredOffsets(ConfigResource resource, Map<String, String> after) {
+        String key = TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS.name();
+        String offsets = after.getOrDefault(key, "");
+        if (resource.type() == ConfigResource.TOPIC && !offsets.isEmpty()
+                && !offsets.equals(image.configs().value(resource, key))) {
+            throw new RejectedException(ErrorCode.INVALID_CONFIG,
+                    key + " can only be set when a topic is created; use seedlog tier restore");
+        }
     }
 
     /**

@@ -102,11 +102,16 @@ class TieringSettingsTest extends SingleNodeTest {
     }
 
     @Test
-    void describesRestoredOffsetsOnlyIfSet() {
+    void restoredOffsetsAreOnlySetAtTheCreationAndOnlyDescribedIfSet() {
         createTopic("t", 2, TIERED, "true");
+        assertEquals(List.of(INVALID_CONFIG), alter(change(TOPIC, RESTORED, "5,5")));
         assertFalse(described(TOPIC).containsKey(RESTORED));
-        assertEquals(List.of((short) 0), alter(change(TOPIC, RESTORED, "0,0")));
-        assertEquals("0,0", described(TOPIC).get(RESTORED));
+
+        ConfigResource restored = ConfigResource.topic("restored");
+        createTopic("restored", 2, TIERED, "true", RESTORED, "0,0");
+        assertEquals(List.of((short) 0), alter(change(restored, RESTORED, "0,0")));
+        assertEquals(List.of(INVALID_CONFIG), alter(change(restored, RESTORED, "0,5")));
+        assertEquals("0,0", described(restored).get(RESTORED));
     }
 
     @Test
