@@ -274,6 +274,9 @@ public final class LogCopy {
         if (!copy.flushes().isAtRest()) {
             return false;
         }
+        if (log.tiers().remote() != null) {
+            new LocalTier(copy).setReliesOnStore(new LocalTier(log).reliesOnStore());
+        }
         log.exchangeFiles(copy, target.context.health().directory() + "/" + log.partition());
         target.context.probes().hit("log.moved");
         log.flushes().release();

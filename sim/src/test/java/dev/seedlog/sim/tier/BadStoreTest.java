@@ -87,6 +87,22 @@ class BadStoreTest {
     }
 
     @Test
+    void aReplicaThatHasMovedToAnotherDirectoryStillExpectsItsObjects() {
+        try (var t = TieredTopic.cluster(1, "log.dirs", "/data/a,/data/b").create()) {
+            SimulatedNode leader = t.produce(15).awaitLocalStart(10).leader();
+            String target = leader.logDirs().get(leader.server().directoryOf(PARTITION).startsWith("/data/a") ? 1 : 0);
+            assertTrue(t.cluster.call(PlacementCalls.moveToDirectory(PARTITION, target)).isOk());
+            t.cluster.awaitUntil(() -> leader.server().directoryOf(PARTITION).startsWith(target));
+
+            leader.config("seedlog.remote.storage.url", "s3://bucket/typo").restart().awaitServing();
+
+            assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), t.listOffset(EARLIEST, 3_000).errorCode());
+            leader.config("seedlog.remote.storage.url", LOCATION).restart().awaitServing();
+            t.expectReadsFrom(0);
+        }
+    }
+
+    @Test
     void aTopicWhoseObjectsAreLostContinuesAfterTieringWasTurnedOffAndOn() {
         try (var t = TieredTopic.on(1)) {
             t.cluster.allowDataLoss().allowDamagedObjects(NAME);
