@@ -260,7 +260,7 @@ final class ListOffsetsHandler {
                 long end = committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();
                 return new OffsetFound(end, NOTHING, leader.leaderEpoch());
             } else if (!isByTimestamp(timestamp)) {
-                long offset = boundary(leader.log(), timestamp);
+                long offset = boundary(leader.log(), timestamp, request.replicaId() >= 0);
                 return offset < 0 ? OffsetFound.NOTHING
                         : new OffsetFound(offset, NOTHING, leader.log().tiers().epochs().epochOf(offset));
             }
@@ -275,16 +275,17 @@ final class ListOffsetsHandler {
     }
 
     /**
-     * The start or the end of a tier; -1 if there is none.
+     * The start or the end of a tier; -1 if there is none. A follower gets a lower bound of an unknown start, because
+     * its fetches of all other partitions would wait behind this request.
      *
      * @throws RemoteLog.NotLoadedException if the leader has yet to read it from the object store
      */
-    private static long boundary(PartitionLog log, long timestamp) {
+    private static long boundary(PartitionLog log, long timestamp, boolean isFollower) {
         TieredLog tiers = log.tiers();
         RemoteLog remote = tiers.remote();
         if (timestamp == EARLIEST_LOCAL) {
             return log.logStartOffset();
-        } else if (timestamp == EARLIEST && tiers.isStartKnown()) {
+        } else if (timestamp == EARLIEST && (isFollower || tiers.isStartKnown())) {
             return tiers.startOffset();
         } else if (remote == null) {
             return NOTHING;

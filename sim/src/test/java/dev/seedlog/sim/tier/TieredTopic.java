@@ -151,18 +151,25 @@ final class TieredTopic implements AutoCloseable {
 
     /** Appends a batch with acks=all, and returns its offset. */
     long produce(Batches batch) {
+        long offset = produce(NAME, batch);
+        acknowledged.put(offset, new RecordBatch().wrap(batch.records(1, VALUE_BYTES), 0).maxTimestamp());
+        return offset;
+    }
+
+    /** The same for any topic with the same leader. */
+    long produce(String topic, Batches batch) {
         UnsafeBuffer bytes = batch.records(1, VALUE_BYTES);
         var partition = ProduceRequest.PartitionProduceData.builder()
                 .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build();
         var request = ProduceRequest.builder().acks((short) -1).timeoutMs(30_000)
                 .transactionalId(new RecordBatch().wrap(bytes, 0).isTransactional() ? "writer" : null)
                 .topicData(List.of(
-                        ProduceRequest.TopicProduceData.builder().name(NAME).partitionData(List.of(partition)).build()))
+                        ProduceRequest.TopicProduceData.builder().name(topic).partitionData(List.of(partition))
+                                .build()))
                 .build();
         var response = leader().call(Api.PRODUCE, 9, request, ProduceResponse::read).responses().get(0)
                 .partitionResponses().get(0);
         assertEquals(ErrorCode.NONE, ErrorCode.forCode(response.errorCode()));
-        acknowledged.put(response.baseOffset(), new RecordBatch().wrap(bytes, 0).maxTimestamp());
         return response.baseOffset();
     }
 

@@ -1,0 +1,40 @@
+package dev.seedlog.sim.tier;
+
+import static dev.seedlog.sim.tier.TieredTopic.NAME;
+import static dev.seedlog.sim.tier.TieredTopic.PARTITION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.log.Batches;
+import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.simworld.StoreFault;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Neither the store nor a client of a tiered topic takes what others need. */
+class TieringIsolationTest {
+
+    @Test
+    void aFollowerThatAsksForTheStartDuringAnOutageStillReplicatesOtherTopics() {
+        try (var t = TieredTopic.cluster(3, "seedlog.shards", "1").create(new int[] {1, 2, 3})) {
+            t.cluster.allowDeleteRecords(NAME);
+            t.cluster.createTopic(TopicSpec.named("local").replicas(new int[] {2, 3}).minInsyncReplicas(1));
+            t.produce(5).cluster.node(3).stop();
+            assertTrue(t.produce(30).cluster.call(RecordCalls.deleteBefore(PARTITION, 15)).isOk());
+            t.awaitLocalStart(30).fail(StoreFault.OUTAGE);
+            t.leader().stop();
+            t.cluster.awaitLeader(NAME, 0, 2);
+            t.cluster.node(3).start().awaitServing();
+            t.runFor(3_000);
+            t.cluster.awaitIsr("local", 0, List.of(2, 3));
+
+            for (int i = 0; i < 5; i++) {
+                t.produce("local", Batches.at(t.nowMs()));
+            }
+
+            assertEquals(0, t.leader().metric("kafka.server:type=DelayedRemoteListOffsetsMetrics,name=ExpiresPerSec"));
+            assertEquals(List.of(30L), t.localSegments(t.cluster.node(3)));
+        }
+    }
+}
