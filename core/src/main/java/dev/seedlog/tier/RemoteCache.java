@@ -33,6 +33,8 @@ final class RemoteCache<T> {
     private static final long PINNED_NANOS = Nanos.ofSeconds(2);
     /** The same for an entry that was read to its end. A fetch may read twice before it responds. */
     private static final long CONSUMED_NANOS = Nanos.ofMillis(20);
+    /** The limit of a pin that is renewed. Otherwise readers that repeat a fetch could keep the cache for ever. */
+    private static final long MAX_PINNED_NANOS = Nanos.ofSeconds(10);
     /** A waiting read is dropped if no reader has asked for it for so long. */
     private static final long ABANDONED_NANOS = Nanos.ofSeconds(5);
     private static final int MAX_WAITING = 1_000;
@@ -82,6 +84,7 @@ final class RemoteCache<T> {
         private long askedNanos;
         /** The end of its pin or, after a failure, of its backoff. */
         private long untilNanos;
+        private long pinnedSinceNanos;
         private int failures;
         private @Nullable StoreError damage;
 
@@ -160,8 +163,17 @@ final class RemoteCache<T> {
         }
     }
 
+    /** A reader still needs an entry, because it waits for the store. That time does not count for its pin. */
+    void keep(Key key) {
+        Entry<T> entry = entries.get(key);
+        if (entry != null) {
+            entry.pinnedSinceNanos = env.clock().nanoTime();
+        }
+    }
+
     private boolean isPinned(Entry<T> entry) {
-        return entry.isLoading || entry.untilNanos - env.clock().nanoTime() > 0;
+        long now = env.clock().nanoTime();
+        return entry.isLoading || entry.untilNanos - now > 0 && now - entry.pinnedSinceNanos < MAX_PINNED_NANOS;
     }
 
     private long pinnedBytes() {
@@ -214,7 +226,8 @@ final class RemoteCache<T> {
         entry.source.read.accept(StoreDone.of(value -> {
             entry.isLoading = false;
             entry.value = value;
-            entry.untilNanos = env.clock().nanoTime() + PINNED_NANOS;
+            entry.pinnedSinceNanos = env.clock().nanoTime();
+            entry.untilNanos = entry.pinnedSinceNanos + PINNED_NANOS;
             entry.source.onChanged.run();
         }, error -> onFailed(entry, error)));
     }

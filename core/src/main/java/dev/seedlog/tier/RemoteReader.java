@@ -48,7 +48,7 @@ final class RemoteReader {
         }
         int number = index.chunkOf(offset);
         RemoteCache.Source<byte[]> source = chunkOf(segment, index, number);
-        byte[] chunk = chunks.get(source);
+        byte[] chunk = getChunk(segment, source);
         if (chunk == null) {
             return result(LogRead.COLD, List.of());
         }
@@ -77,6 +77,15 @@ final class RemoteReader {
         tier.context.env.probes().hit("tier.read");
         return result(LogRead.found(regionOf(chunk, from, to), false),
                 committedOnly ? index.abortedBetween(offset, endOffset) : List.of());
+    }
+
+    /** Returns null if the chunk is not loaded yet. The segment's index then stays in the cache. */
+    private byte @Nullable [] getChunk(RemoteSegment segment, RemoteCache.Source<byte[]> source) {
+        byte[] chunk = chunks.get(source);
+        if (chunk == null) {
+            indexes.keep(indexOf(segment).key());
+        }
+        return chunk;
     }
 
     RemoteLog.Read result(LogRead batches, List<AbortedTransaction> aborted) {
@@ -124,10 +133,10 @@ final class RemoteReader {
             if (segment.maxTimestampMs() < timestampMs) {
                 continue;
             }
-            SegmentIndex index = require(indexes, indexOf(segment));
+            SegmentIndex index = require(indexes.get(indexOf(segment)));
             for (int number = index.chunkOf(fromOffset); number < index.chunks().size(); number++) {
                 BatchPosition found = index.chunks().get(number).maxTimestampMs() < timestampMs ? null
-                        : search(chunkOf(segment, index, number), timestampMs, fromOffset);
+                        : search(segment, chunkOf(segment, index, number), timestampMs, fromOffset);
                 if (found != null && found.baseOffset() < segment.endOffset()) {
                     tier.context.env.probes().hit("tier.read.timestamp");
                     return found;
@@ -137,16 +146,16 @@ final class RemoteReader {
         return null;
     }
 
-    private static <T> T require(RemoteCache<T> cache, RemoteCache.Source<T> source) {
-        T value = cache.get(source);
+    private static <T> T require(@Nullable T value) {
         if (value == null) {
             throw new RemoteLog.NotLoadedException();
         }
         return value;
     }
 
-    private @Nullable BatchPosition search(RemoteCache.Source<byte[]> source, long timestampMs, long fromOffset) {
-        byte[] chunk = require(chunks, source);
+    private @Nullable BatchPosition search(RemoteSegment segment, RemoteCache.Source<byte[]> source, long timestampMs,
+            long fromOffset) {
+        byte[] chunk = require(getChunk(segment, source));
         chunks.onConsumed(source.key());
         cursor.wrap(new UnsafeBuffer(chunk), 0, chunk.length);
         while (cursor.next() == BatchCursor.Step.BATCH) {

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.wire.Api;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,22 @@ class TieringIsolationTest {
 
             assertEquals(0, t.leader().metric("kafka.server:type=DelayedRemoteListOffsetsMetrics,name=ExpiresPerSec"));
             assertEquals(List.of(30L), t.localSegments(t.cluster.node(3)));
+        }
+    }
+
+    @Test
+    void aConsumerThatRepeatsItsFetchDoesNotKeepTheCacheFromOthers() {
+        try (var t = TieredTopic.cluster(1, "seedlog.remote.cache.bytes", "4000", "seedlog.shards", "1").create()) {
+            t.produce(35).awaitLocalStart(30).fetch(t.leader(), 0);
+            WireClient other = t.leader().connect();
+
+            other.send(Api.FETCH, 12, TieredTopic.fetchRequest(20, 60_000));
+            for (int i = 0; i < 40 && !other.hasResponse(); i++) {
+                t.fetch(t.leader(), 0);
+                t.runFor(500);
+            }
+
+            assertTrue(other.hasResponse());
         }
     }
 }
