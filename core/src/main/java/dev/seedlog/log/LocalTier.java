@@ -94,10 +94,22 @@ public final class LocalTier {
 
     /**
      * The end of the oldest segments that are beyond {@code log.local.retention.ms} or {@code
-     * log.local.retention.bytes}, or the topic's own limits; 0 if there is none. An expired active segment is rolled,
-     * so that it can be uploaded.
+     * log.local.retention.bytes}, or the topic's own limits; 0 if there is none. The active segment does not count.
      */
-    public long expireSegments() {
+    public long expiredEnd() {
+        SegmentList segments = log.state().segments;
+        int count = Math.min(countExpired(), segments.size() - 1);
+        return count == 0 ? 0 : segments.get(count).baseOffset();
+    }
+
+    /** Rolls the active segment if it has expired too, so that it can be uploaded. */
+    public void rollIfExpired() {
+        if (countExpired() == log.state().segments.size()) {
+            roll();
+        }
+    }
+
+    private int countExpired() {
         LogState state = log.state();
         TieringConfig config = state.config.tiering();
         SegmentList segments = state.segments;
@@ -111,12 +123,12 @@ public final class LocalTier {
             long rolledMs = isActive ? nowMs : segments.get(count + 1).createdMs();
             long ageMs = nowMs - Math.min(segment.retentionTimestampMs(), rolledMs);
             boolean isOld = config.localRetentionMs() >= 0 && ageMs > config.localRetentionMs();
-            if (!isOld && surplusBytes < segment.sizeBytes() || isActive && !roll()) {
+            if (!isOld && surplusBytes < segment.sizeBytes()) {
                 break;
             }
             surplusBytes -= segment.sizeBytes();
         }
-        return count == 0 ? 0 : segments.get(count).baseOffset();
+        return count;
     }
 
     /** The end of the last segment below a limit that has damage, or gaps that were given up; 0 if there is none. */

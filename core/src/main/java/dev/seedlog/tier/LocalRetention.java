@@ -63,7 +63,7 @@ final class LocalRetention {
     /** An only replica has no leader to repair it. So it deletes damaged segments early, and serves their uploads. */
     private long expiredEnd() {
         RemoteSegments claimed = tier.claimedSegments();
-        return Math.max(tier.local.expireSegments(),
+        return Math.max(tier.local.expiredEnd(),
                 claimed != null && tier.isOnlyReplica() ? tier.local.damagedEnd(claimed.endOffset()) : 0);
     }
 

@@ -114,6 +114,8 @@ final class PartitionTier implements RemoteLog {
         }
         if (isEnabled) {
             followManifest();
+            // With old timestamps, a roll after each upload would start the next upload at once.
+            local.rollIfExpired();
             localRetention.advance();
         }
         if (!isEnabled || knownStartOffset >= log.logStartOffset()) {

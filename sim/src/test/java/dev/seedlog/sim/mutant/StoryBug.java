@@ -69,7 +69,7 @@ enum StoryBug {
             "sim.tier.KnownTieringBugsTest", "aLeaderThatWasReplacedWithoutKnowingItChangesNothing"),
     /** Local retention does not wait for the manifest. */
     SEGMENT_DELETED_BEFORE_UPLOAD(
-            Bug.in("log.LocalTier", "expireSegments/0", PlantedTieringBugs.DeletedAtOnce.class),
+            Bug.in("log.LocalTier", "expiredEnd/0", PlantedTieringBugs.DeletedAtOnce.class),
             "sim.tier.KnownTieringBugsTest", "aSegmentStaysUntilTheManifestListsIt"),
     /** A leader applies the start offset of a manifest to records of later epochs. */
     LOST_HISTORY_BELIEVED(

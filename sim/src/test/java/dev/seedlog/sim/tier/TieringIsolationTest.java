@@ -55,4 +55,19 @@ class TieringIsolationTest {
             assertTrue(other.hasResponse());
         }
     }
+
+    @Test
+    void recordsWithOldTimestampsRollOneSegmentInEachInterval() {
+        try (var t = TieredTopic.cluster(1, "remote.log.manager.task.interval.ms", "5000").create(
+                "internal.segment.bytes", "1000000", "local.retention.bytes", "-2", "local.retention.ms", "1000")) {
+            long endMs = t.nowMs() + 12_000;
+
+            while (t.nowMs() < endMs) {
+                t.produce(Batches.at(t.nowMs() - 60_000));
+                t.runFor(1);
+            }
+
+            assertTrue(t.urls(".log").size() <= 3, () -> t.urls(".log").size() + " segments");
+        }
+    }
 }
