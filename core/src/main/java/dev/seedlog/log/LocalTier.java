@@ -52,15 +52,18 @@ public final class LocalTier {
         for (int number = Math.max(0, segments.floor(fromOffset)); number < segments.size() - 1
                 && segments.get(number + 1).baseOffset() <= maxEndOffset; number++) {
             Segment segment = segments.get(number);
-            parts.add(new Part(segments.get(number + 1).baseOffset(), bytesFrom(segment, fromOffset),
-                    segment.retentionTimestampMs()));
+            Segment next = segments.get(number + 1);
+            // Damage may hide the newest timestamp, so such a segment expires with the next one.
+            long timestampMs = segment.damage().ranges().isEmpty() ? segment.retentionTimestampMs()
+                    : Math.max(segment.retentionTimestampMs(), next.retentionTimestampMs());
+            parts.add(new Part(next.baseOffset(), bytesFrom(segment, fromOffset), timestampMs));
         }
         return parts;
     }
 
-    /** The limit for uploads: the last stable offset, once that is certain. */
+    /** The limit for uploads: the last stable offset, once that is certain and the last compaction has ended. */
     public long settledOffset() {
-        return log.state().settledOffset();
+        return log.state().compaction == null ? log.state().settledOffset() : log.logStartOffset();
     }
 
     /** The size of the batches from an offset on. */

@@ -76,7 +76,7 @@ public interface RemoteLog {
     /**
      * Finds the offset at which a follower can begin its log, with the state of the producers there.
      *
-     * @param minOffset the lowest offset that will do
+     * @param minOffset the lowest offset that will do, unless the uploads end before it
      * @param leaderEpoch the epoch of the leader; a manifest of another one is not used
      * @param ofLeader the state at {@code minOffset}, if the leader has sent it. Then the search does not fail
      * @param done gets null if the search has failed

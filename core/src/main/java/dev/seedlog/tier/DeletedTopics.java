@@ -4,6 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.PutCondition;
+import dev.seedlog.env.store.StoreError;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.tier.bucket.BucketLayout;
@@ -149,10 +150,16 @@ final class DeletedTopics {
             sweepTopic();
             return;
         }
-        context.store.delete(keys.getFirst(), sweeping.thenOrRetry(deleted -> {
+        context.store.delete(keys.getFirst(), sweeping.then(deleted -> {
             sweeping.succeeded();
             keys.removeFirst();
             delete(keys);
-        }, () -> delete(keys)));
+        }, error -> {
+            if (error.kind() == StoreError.Kind.REJECTED) {
+                // A locked object must not keep those of other topics. The next sweep tries this topic again.
+                keys.clear();
+            }
+            sweeping.retry(error, () -> delete(keys));
+        }));
     }
 }

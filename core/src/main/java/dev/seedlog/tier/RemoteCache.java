@@ -39,6 +39,8 @@ final class RemoteCache<T> {
     private static final long ABANDONED_NANOS = Nanos.ofSeconds(5);
     private static final int MAX_WAITING = 1_000;
     private static final int ENTRY_BYTES = 256;
+    /** Each entry counts for at least this part of the limit, because some operations visit them all. */
+    private static final int MAX_ENTRIES = 2_048;
 
     private final ShardEnv env;
     private final long maxBytes;
@@ -93,10 +95,6 @@ final class RemoteCache<T> {
             this.askedNanos = nowNanos;
             this.untilNanos = nowNanos;
         }
-
-        private long chargedBytes() {
-            return source.sizeBytes + ENTRY_BYTES;
-        }
     }
 
     RemoteCache(ShardEnv env, long maxBytes, BrokerQuota quota, Supplier<TierSettings> settings) {
@@ -147,8 +145,8 @@ final class RemoteCache<T> {
             return known.value;
         }
         Entry<T> entry = new Entry<>(source, env.clock().nanoTime());
-        if (waiting.isEmpty() && quota.waitNanos() == 0 && pinnedBytes() + entry.chargedBytes() <= maxBytes / 4 * 3
-                && makeRoom(entry.chargedBytes())) {
+        if (waiting.isEmpty() && quota.waitNanos() == 0 && pinnedBytes() + chargedBytes(entry) <= maxBytes / 4 * 3
+                && makeRoom(chargedBytes(entry))) {
             env.probes().hit("tier.read.ahead");
             load(entry);
         }
@@ -171,13 +169,17 @@ final class RemoteCache<T> {
         }
     }
 
+    private long chargedBytes(Entry<T> entry) {
+        return Math.max(entry.source.sizeBytes + ENTRY_BYTES, maxBytes / MAX_ENTRIES);
+    }
+
     private boolean isPinned(Entry<T> entry) {
         long now = env.clock().nanoTime();
         return entry.isLoading || entry.untilNanos - now > 0 && now - entry.pinnedSinceNanos < MAX_PINNED_NANOS;
     }
 
     private long pinnedBytes() {
-        return entries.values().stream().filter(this::isPinned).mapToLong(Entry::chargedBytes).sum();
+        return entries.values().stream().filter(this::isPinned).mapToLong(this::chargedBytes).sum();
     }
 
     /** An entry that exceeds the limit is read when no other one is left. */
@@ -187,7 +189,7 @@ final class RemoteCache<T> {
             Entry<T> entry = oldest.next();
             if (!isPinned(entry)) {
                 oldest.remove();
-                usedBytes -= entry.chargedBytes();
+                usedBytes -= chargedBytes(entry);
             }
         }
         return usedBytes + sizeBytes <= maxBytes || entries.isEmpty();
@@ -204,7 +206,7 @@ final class RemoteCache<T> {
             } else if (now - entry.askedNanos > ABANDONED_NANOS) {
                 waiting.remove(entry.source.key);
                 entry.source.onChanged.run();
-            } else if (!isBlocked && quota.waitNanos() == 0 && makeRoom(entry.chargedBytes())) {
+            } else if (!isBlocked && quota.waitNanos() == 0 && makeRoom(chargedBytes(entry))) {
                 waiting.remove(entry.source.key);
                 load(entry);
             } else if (!isBlocked) {
@@ -221,7 +223,7 @@ final class RemoteCache<T> {
     private void load(Entry<T> entry) {
         entry.isLoading = true;
         entries.put(entry.source.key, entry);
-        usedBytes += entry.chargedBytes();
+        usedBytes += chargedBytes(entry);
         quota.take(entry.source.sizeBytes);
         entry.source.read.accept(StoreDone.of(value -> {
             entry.isLoading = false;
@@ -235,7 +237,7 @@ final class RemoteCache<T> {
     private void onFailed(Entry<T> entry, StoreError error) {
         entry.isLoading = false;
         entries.remove(entry.source.key);
-        usedBytes -= entry.chargedBytes();
+        usedBytes -= chargedBytes(entry);
         entry.damage = entry.damagedReads.confirms(error) ? error : null;
         entry.untilNanos = env.clock().nanoTime()
                 + Math.min(ABANDONED_NANOS, settings.get().backoffNanosAfter(++entry.failures));

@@ -21,6 +21,8 @@ final class RestartSearch {
     private final int leaderEpoch;
     private final @Nullable ProducerSnapshot ofLeader;
     private final Consumer<RemoteLog.@Nullable RestartPoint> done;
+    /** The offset at which the follower begins if no state is found. */
+    private long fallbackOffset;
 
     /** Prepares a search as {@link RemoteLog#findRestartPoint} describes it. */
     RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
@@ -52,13 +54,15 @@ final class RestartSearch {
         // A segment that was cut, or is of another topic, has no state for its end.
         Deque<RemoteSegment> candidates = new ArrayDeque<>(uploaded.between(minOffset - 1, Long.MAX_VALUE));
         candidates.removeIf(segment -> segment.isRestored() || segment.endOffset() != segment.name().endOffset());
+        // The store lacks the records after the manifest's end, so the follower must not skip them.
+        fallbackOffset = Math.min(minOffset, uploaded.endOffset());
         tryNext(candidates, uploaded.epochOf(minOffset - 1));
     }
 
     private void tryNext(Deque<RemoteSegment> candidates, int epochBefore) {
         RemoteSegment segment = tier.context.settings.skipsAllUploaded() ? candidates.pollLast() : candidates.poll();
         if (segment == null) {
-            succeed(ofLeader != null ? ofLeader : ProducerSnapshot.of(minOffset, List.of()), epochBefore);
+            succeed(ofLeader != null ? ofLeader : ProducerSnapshot.of(fallbackOffset, List.of()), epochBefore);
             return;
         }
         tier.objects.readIndex(segment, steps.then(index -> {

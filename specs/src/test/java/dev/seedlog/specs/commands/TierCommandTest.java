@@ -133,6 +133,7 @@ class TierCommandTest {
         CommandRun.against(cluster.bootstrapServers()).input("e\n").run("produce orders -p 0").succeeds();
         run("tier restore OLD orders --execute").succeeds();
         assertEquals(RECORDS + "4 e\n", consume("orders"));
+        assertFalse(run("config get --topic orders").succeeds().contains("restored.offsets"));
 
         assertHas("\n0 +4 +file://" + partition(0),
                 run("tier describe " + stores.resolve("new") + " orders").succeeds());

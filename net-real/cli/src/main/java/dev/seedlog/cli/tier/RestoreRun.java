@@ -7,6 +7,7 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.tier.StoreSession.Result;
+import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
@@ -17,6 +18,7 @@ import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.TopicDescription;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,6 +69,9 @@ final class RestoreRun {
         target.session.map(partitions, this::putManifest).stream()
                 .filter(put -> !put.failedWith(StoreError.Kind.CONDITION_FAILED)).forEach(Result::get);
         partitions.forEach(this::awaitServed);
+        // A tool that copies settings, such as MirrorMaker, would otherwise create a topic that waits for a restore.
+        cluster.start("remove " + RestorePlan.OFFSETS + " from topic '" + topic.name() + "'",
+                ConfigCalls.alterTopic(topic.name(), Collections.singletonMap(RestorePlan.OFFSETS, null))).check();
     }
 
     private Result<String> putManifest(RestoreSource.Partition partition) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ObjectStoreConfig;
@@ -13,14 +14,18 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.cli.tier.StoreSession.Result;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.client.admin.TopicCalls;
+import dev.seedlog.env.store.StoreError;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseBroker;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
@@ -31,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -173,6 +179,19 @@ final class TierRestore extends ClientCommand {
                 .findFirst().orElse("");
     }
 
+    /** The offsets of a complete restore, which has removed them from the topic's settings. */
+    private static Optional<String> writtenOffsets(MetadataResponseTopic topic, RestoreSource source, Bucket target) {
+        List<Long> offsets = target.session.map(source.partitions(), partition -> {
+            PartitionObjects objects = target.objectsOf(
+                    new TopicPartition(requireNonNull(topic.name()), partition.number()), topic.topicId());
+            Result<PartitionManifest> written =
+                    target.session.call(done -> objects.readManifest(BucketLayout.RESTORED, done));
+            return written.failedWith(StoreError.Kind.NOT_FOUND) ? 0 : written.get().segments().endOffset();
+        });
+        return offsets.stream().allMatch(offset -> offset == 0) ? Optional.empty()
+                : Optional.of(offsets.stream().map(String::valueOf).collect(Collectors.joining(",")));
+    }
+
     /** The plan of the earlier run that has created a topic. */
     private static RestorePlan resume(ClientSession cluster, RestoreSource source, MetadataResponseTopic topic,
             Bucket target) {
@@ -183,7 +202,7 @@ final class TierRestore extends ClientCommand {
                 .filter(config -> config.source() == ConfigSource.TOPIC)
                 .forEach(config -> configs.put(config.name(), String.valueOf(config.value())));
         return Optional.ofNullable(configs.get(RestorePlan.OFFSETS)).filter(offsets -> !offsets.isBlank())
-                .flatMap(source::cutAt)
+                .or(() -> writtenOffsets(topic, source, target)).flatMap(source::cutAt)
                 .map(cut -> new RestorePlan(cut, name, topic.partitions().get(0).replicaNodes().size(), configs,
                         new TreeMap<>()))
                 .filter(plan -> new RestoreRun(cluster, target, plan, topic.topicId()).hasSameSource())
