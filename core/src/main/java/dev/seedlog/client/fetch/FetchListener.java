@@ -20,6 +20,14 @@ public interface FetchListener {
     void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
             long highWatermark);
 
+    /**
+     * The broker has records at the position, but has sent none, as while it waits for an object store. {@link
+     * #onFetched} follows.
+     */
+    default void onRecordsWithheld(TopicPartition partition) {
+        // The fetcher asks again.
+    }
+
     /** ListOffsets returned the earliest or latest offset, from which fetching begins. */
     void onPosition(TopicPartition partition, ClientChannel channel, long position);
 

@@ -242,15 +242,22 @@ public final class Fetcher {
                 return;
             }
             session.responded(response.sessionId());
+            boolean isEmpty = hasNoRecords(response);
             for (FetchableTopicResponse topic : response.responses()) {
                 String name = topic.topicId().isZero() ? topic.topic() : cluster.view().topicName(topic.topicId());
                 for (PartitionData data : topic.partitions()) {
                     if (name != null && isRead(name, data.partitionIndex(), topic.topicId())) {
                         TopicPartition partition = new TopicPartition(name, data.partitionIndex());
-                        take(partition, data, response.nodeEndpoints(), askedAsFollower.contains(partition));
+                        take(partition, data, response.nodeEndpoints(), askedAsFollower.contains(partition), isEmpty);
                     }
                 }
             }
+        }
+
+        private static boolean hasNoRecords(FetchResponse response) {
+            return response.throttleTimeMs() == 0 && response.responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .allMatch(data -> data.records() == null || data.records().sizeBytes() == 0);
         }
 
         /** Whether a response is about the current topic, and not about a deleted one of the same name. */
@@ -260,7 +267,7 @@ public final class Fetcher {
         }
 
         private void take(TopicPartition partition, PartitionData data, List<NodeEndpoint> endpoints,
-                boolean askedAsFollower) {
+                boolean askedAsFollower, boolean isResponseEmpty) {
             FetchState state = states.get(partition);
             Long asked = session.askedPosition(partition);
             if (state == null || asked == null || state.position() != asked) {
@@ -281,6 +288,10 @@ public final class Fetcher {
                 state.truncate(new EpochEnd(data.divergingEpoch().epoch(), data.divergingEpoch().endOffset()));
                 listener.onTruncated(partition, channel, asked, state.position());
             } else if (error == ErrorCode.NONE) {
+                if (isResponseEmpty
+                        && asked < (settings.readCommitted() ? data.lastStableOffset() : data.highWatermark())) {
+                    listener.onRecordsWithheld(partition);
+                }
                 long next = decoder.noting(state.epochs()).skipping(new AbortedRecords(data.abortedTransactions()))
                         .decode(partition, asked, data.records());
                 state.advanceTo(next);

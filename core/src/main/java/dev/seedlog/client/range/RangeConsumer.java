@@ -48,6 +48,8 @@ public final class RangeConsumer {
     private final SortedSet<TopicPartition> unconfirmed = new TreeSet<>();
     /** The offset of the first record in the current response that the listener did not get, or {@link #NONE}. */
     private long firstSkipped = NONE;
+    /** The partition whose current response lacks the records that the broker has. */
+    private @Nullable TopicPartition withheld;
     private long delivered;
     private long flushed;
     private long committed;
@@ -180,9 +182,18 @@ public final class RangeConsumer {
         }
 
         @Override
+        public void onRecordsWithheld(TopicPartition partition) {
+            withheld = partition;
+            stalls.onError(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+        }
+
+        @Override
         public void onFetched(TopicPartition partition, ClientChannel channel, long position, long nextPosition,
                 long highWatermark) {
-            stalls.onProgress(partition);
+            if (!partition.equals(withheld)) {
+                stalls.onProgress(partition);
+            }
+            withheld = null;
             unconfirmed.remove(partition);
             if (delivered > flushed && !listener.flush()) {
                 delivered = flushed;

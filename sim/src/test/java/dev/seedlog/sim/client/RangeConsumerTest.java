@@ -7,6 +7,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.client.fetch.FetcherSettings;
@@ -31,10 +32,12 @@ import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordHeader;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.simworld.StoreFault;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -126,6 +129,22 @@ class RangeConsumerTest {
                                     Compression.NONE, 1_000, List.of(BufferSlice.EMPTY)));
         });
         cluster.stepUntil("the new partition is read", () -> reader.flushed.size() == RECORDS + 1);
+    }
+
+    @Test
+    void recordsThatWaitForAnObjectStoreAreAStall() {
+        cluster.node(1).config("seedlog.remote.storage.url", "s3://bucket")
+                .config("seedlog.remote.storage.timeout.ms", "1000")
+                .config("remote.log.manager.task.interval.ms", "100").restart().awaitServing();
+        assertEquals(ErrorCode.NONE, cluster.call(ConfigCalls.alterTopic(TOPIC,
+                Map.of("remote.storage.enable", "true", "local.retention.ms", "1", "retention.ms", "-1"))).error());
+        cluster.awaitUntil(() -> cluster.world().probes().count("tier.local.deleted") == PARTITIONS);
+        cluster.world().objectStore().faults().set(StoreFault.OUTAGE, 1_000);
+        Reader reader = new Reader(null, Long.MAX_VALUE, new TreeMap<>(), true);
+        cluster.runFor(Duration.ofSeconds(15));
+        assertEquals(PARTITIONS, reader.stalls);
+        cluster.world().objectStore().clearFaults();
+        cluster.awaitUntil(() -> reader.flushed.size() == RECORDS);
     }
 
     private final class Acks implements ProducerListener {

@@ -140,7 +140,10 @@ final class ConsumeRun implements RangeListener {
 
     @Override
     public void onStalled(@Nullable TopicPartition partition, ErrorCode error) {
-        CommandFailure stall = clients.failure(action(partition), error, null);
+        CommandFailure stall = error != ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE
+                ? clients.failure(action(partition), error, null)
+                : new CommandFailure(CommandFailure.Kind.UNAVAILABLE, "cannot " + action(partition) + ": its leader has"
+                        + " the records, but sends none; its log says whether an object store fails");
         if (partition != null && !clients.cluster().view().knows(partition.topic())) {
             fail(CommandFailure.failed("topic '" + partition.topic() + "' was deleted"));
         } else if (!settings.ends().isEmpty() || settings.maxRecords() != Long.MAX_VALUE) {
@@ -154,7 +157,9 @@ final class ConsumeRun implements RangeListener {
 
     @Override
     public void onFailed(@Nullable TopicPartition partition, ErrorCode error, @Nullable String message) {
-        fail(clients.failure(action(partition), error, message));
+        boolean isStored = error == ErrorCode.CORRUPT_MESSAGE && message == null;
+        fail(clients.failure(action(partition), error,
+                isStored ? "its leader cannot read the records; its log names the file or object" : message));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.seedlog.cli.tier;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.cli.client.Cell;
 import dev.seedlog.cli.tier.StoreSession.Result;
 import dev.seedlog.env.store.ListedObject;
@@ -123,7 +124,7 @@ final class PartitionCheck {
         for (int number = index.chunkOf(offset); offset < whole.toOffset(); number++) {
             Chunk chunk = index.chunks().get(number);
             long endOffset = Math.min(chunk.endOffset(), whole.toOffset());
-            StoreError error = session.<byte[]>call(done -> objects.readChunk(segment, chunk, done)).error();
+            StoreError error = session.<BufferSlice>call(done -> objects.readChunk(segment, chunk, done)).error();
             if (error != null) {
                 firstError = requireNonNullElse(firstError, error);
                 boolean continues = !unreadable.isEmpty() && unreadable.getLast().toOffset() == offset;

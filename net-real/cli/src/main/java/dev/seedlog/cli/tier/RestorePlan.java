@@ -31,7 +31,8 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
             "Records from END on were not uploaded. They are not restored, and new records get their offsets.",
             "The offsets of groups, the state of producers, and ACLs are not restored.",
             "Each partition ends by itself, so a committed transaction near the end may come back in part.",
-            "The source's objects are not copied, and must stay. Its cluster must no longer expire or delete them.");
+            "The source's objects are not copied, and must stay. Its cluster must no longer expire or delete them.",
+            "The objects are not checked; seedlog tier verify does that.");
 
     /** The plan for a topic that does not exist yet. */
     static RestorePlan ofNew(RestoreSource source, String name, int replicas, Map<String, String> overrides) {

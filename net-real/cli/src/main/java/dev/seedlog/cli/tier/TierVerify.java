@@ -55,7 +55,9 @@ final class TierVerify extends TerminalCommand {
         }
         if (count > 0) {
             throw new CommandFailure(CommandFailure.Kind.UNHEALTHY,
-                    count + (count == 1 ? " object is" : " objects are") + " missing or cannot be read");
+                    count + (count == 1 ? " object is" : " objects are")
+                            + " missing or cannot be read; copy them back from a"
+                            + " backup, or give up their records with seedlog topic trim");
         } else if (topics.isEmpty()) {
             print(report());
             warn("there is no tiered topic to check");
