@@ -71,17 +71,17 @@ final class Tiering {
         return value;
     }
 
-    /** Fills both topics to 2 GB, in turns. The first pair only warms the broker. */
+    /** Fills both topics to 2 GB, in turns. The first pair and another topic only warm the broker. */
     private void writes() throws Exception {
         create(LOCAL, Map.of());
-        create(TIERED, Map.of("remote.storage.enable", "true", "local.retention.bytes", "1"));
+        for (String topic : List.of(TIERED, "warm")) {
+            create(topic, Map.of("remote.storage.enable", "true", "local.retention.bytes", "1"));
+        }
+        produceAndUpload("warm", 2 * RECORDS_IN_GB);
         for (int pair = 0; pair <= PAIRS; pair++) {
             double plain = cpuSecondsOf(() -> produce(LOCAL, RECORDS_IN_GB / 2)) * 2;
             Map<String, Double> before = bucket.requests();
-            double tiered = cpuSecondsOf(() -> {
-                long end = produce(TIERED, RECORDS_IN_GB / 2);
-                return await(() -> end - offset(TIERED, OffsetSpec.earliestLocal()) < SEGMENT_BYTES / RECORD_BYTES);
-            }) * 2;
+            double tiered = cpuSecondsOf(() -> produceAndUpload(TIERED, RECORDS_IN_GB / 2)) * 2;
             if (pair > 0) {
                 record("CPU s for each GB written, local", plain);
                 record("CPU s for each GB written, tiered", tiered);
@@ -89,6 +89,11 @@ final class Tiering {
                 recordRequests("for each GB written", before, 0.5);
             }
         }
+    }
+
+    private boolean produceAndUpload(String topic, int records) throws Exception {
+        long end = produce(topic, records);
+        return await(() -> end - offset(topic, OffsetSpec.earliestLocal()) < SEGMENT_BYTES / RECORD_BYTES);
     }
 
     private void recordRequests(String when, Map<String, Double> before, double gigabytes) throws Exception {

@@ -206,7 +206,8 @@ final class ManifestOwner {
                 // A damaged manifest shows that the location is right. All its segments may have expired.
                 steps.retry(new StoreError(StoreError.Kind.NOT_FOUND, url(), "it is lost with all segments, although"
                         + " this broker has deleted uploaded records; check seedlog.remote.storage.url. If the objects"
-                        + " are lost, turn tiered storage off for the topic, and on again"), this::read);
+                        + " are lost for good, turn tiered storage off for the topic, which gives up their records"),
+                        this::read);
             } else if (isEmpty && tier.isRestored()) {
                 // The restore writes this object after it has created the topic.
                 readAgain(new StoreError(StoreError.Kind.NOT_FOUND, tier.objects.url() + "/" + BucketLayout.RESTORED,

@@ -2,6 +2,7 @@ package dev.seedlog.tier;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.store.StoreError;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The tiered storage of one replica, in any role. It is the {@link RemoteLog} of its log while tiering is on. */
 final class PartitionTier implements RemoteLog {
+    /** The time for which a failed read counts. Other reads may succeed in between. */
+    private static final long FAILED_READ_NANOS = Nanos.ofSeconds(60);
+
     final TierContext context;
     final PartitionLog log;
     final LocalTier local;
@@ -48,6 +52,7 @@ final class PartitionTier implements RemoteLog {
     /** The start that DeleteRecords has asked of this leader. */
     private long requestedStartOffset;
     private @Nullable SegmentName brokenSegment;
+    private long readsFailUntilNanos;
 
     /**
      * Starts as a follower.
@@ -59,6 +64,7 @@ final class PartitionTier implements RemoteLog {
         this.log = log;
         this.onChanged = onChanged;
         this.isEnabled = log.config().tiering().isEnabled();
+        this.readsFailUntilNanos = context.nowNanos();
         this.local = new LocalTier(log);
         this.objects = context.objectsOf(log);
         this.ticks = new TaskSteps(context, "tier a partition");
@@ -215,6 +221,7 @@ final class PartitionTier implements RemoteLog {
     void onReadFailed(StoreError error) {
         context.env.probes().hit("tier.read.failed");
         count(TierMeter.FETCH_ERRORS, 1);
+        readsFailUntilNanos = context.nowNanos() + FAILED_READ_NANOS;
         context.logFailure("read uploaded records", error);
         if (leader != null && error.kind() == StoreError.Kind.NOT_FOUND) {
             // A later leader may have deleted the segment.
@@ -222,10 +229,11 @@ final class PartitionTier implements RemoteLog {
         }
     }
 
-    /** Whether the last attempt of a task has failed, or the manifest lists a segment that is known to be broken. */
+    /** Whether a task's last attempt or a recent read has failed, or a listed segment is known to be broken. */
     boolean isFailing() {
         RemoteSegments loaded = loadedSegments();
         return leader != null && leader.isFailing() || localRetention.isFailing()
+                || readsFailUntilNanos - context.nowNanos() > 0
                 || brokenSegment != null && (loaded == null ? brokenSegment.endOffset() > log.logStartOffset()
                         : loaded.lists(brokenSegment));
     }

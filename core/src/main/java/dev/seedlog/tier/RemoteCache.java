@@ -1,5 +1,7 @@
 package dev.seedlog.tier;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
@@ -46,6 +48,7 @@ final class RemoteCache<T> {
     private final long maxBytes;
     private final BrokerQuota quota;
     private final Supplier<TierSettings> settings;
+    private final Consumer<T> onEvicted;
     private final Timer timer;
     /** The entries that are loaded or being loaded, the least recently used one first. */
     private final Map<Key, Entry<T>> entries = new LinkedHashMap<>();
@@ -72,10 +75,10 @@ final class RemoteCache<T> {
     /**
      * Something to read.
      *
-     * @param sizeBytes the memory that it takes, and the bytes that count for the quota
+     * @param sizeBytes the bytes that count for the quota
      * @param onChanged called when it is loaded, or when a reader that still waits for it has to ask again
      */
-    record Source<T>(Key key, long sizeBytes, Consumer<StoreDone<T>> read, Runnable onChanged) {
+    record Source<T>(Key key, long sizeBytes, long memoryBytes, Consumer<StoreDone<T>> read, Runnable onChanged) {
     }
 
     private static final class Entry<T> {
@@ -97,7 +100,9 @@ final class RemoteCache<T> {
         }
     }
 
-    RemoteCache(ShardEnv env, long maxBytes, BrokerQuota quota, Supplier<TierSettings> settings) {
+    RemoteCache(ShardEnv env, long maxBytes, BrokerQuota quota, Supplier<TierSettings> settings,
+            Consumer<T> onEvicted) {
+        this.onEvicted = onEvicted;
         this.env = env;
         this.maxBytes = maxBytes;
         this.quota = quota;
@@ -127,7 +132,7 @@ final class RemoteCache<T> {
         if (entry != null) {
             entry.askedNanos = now;
             if (entry.damage != null) {
-                throw new CorruptFileException(entry.damage.url(), entry.damage.reason());
+                throw new CorruptFileException("an uploaded segment", entry.damage.toString());
             }
         } else if (waiting.size() < MAX_WAITING) {
             waiting.put(source.key, new Entry<>(source, now));
@@ -170,7 +175,7 @@ final class RemoteCache<T> {
     }
 
     private long chargedBytes(Entry<T> entry) {
-        return Math.max(entry.source.sizeBytes + ENTRY_BYTES, maxBytes / MAX_ENTRIES);
+        return Math.max(entry.source.memoryBytes + ENTRY_BYTES, maxBytes / MAX_ENTRIES);
     }
 
     private boolean isPinned(Entry<T> entry) {
@@ -189,6 +194,7 @@ final class RemoteCache<T> {
             Entry<T> entry = oldest.next();
             if (!isPinned(entry)) {
                 oldest.remove();
+                onEvicted.accept(requireNonNull(entry.value));
                 usedBytes -= chargedBytes(entry);
             }
         }

@@ -15,18 +15,17 @@ import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentIndex;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds batches in a partition's uploaded segments, by offset or by timestamp, through the shard's cache. */
 final class RemoteReader {
     private static final int CHUNKS_AHEAD = 4;
-    /** A smaller part of a chunk is copied, so that a response keeps little more memory than it is charged for. */
-    private static final int MIN_SHARED_DIVISOR = 4;
+    /** A reader that has not passed this part of a chunk may only be looking at it. */
+    private static final int READ_AHEAD_DIVISOR = 4;
 
     private final PartitionTier tier;
     private final RemoteCache<SegmentIndex> indexes;
-    private final RemoteCache<byte[]> chunks;
+    private final RemoteCache<BufferSlice> chunks;
     private final long id;
     private final BatchCursor cursor = new BatchCursor();
 
@@ -47,8 +46,8 @@ final class RemoteReader {
             return result(LogRead.COLD, List.of());
         }
         int number = index.chunkOf(offset);
-        RemoteCache.Source<byte[]> source = chunkOf(segment, index, number);
-        byte[] chunk = getChunk(segment, source);
+        RemoteCache.Source<BufferSlice> source = chunkOf(segment, index, number);
+        BufferSlice chunk = getChunk(segment, source);
         if (chunk == null) {
             return result(LogRead.COLD, List.of());
         }
@@ -65,13 +64,13 @@ final class RemoteReader {
             endOffset = cursor.batch().nextOffset();
         } while (cursor.next() == BatchCursor.Step.BATCH && cursor.position() - from <= maxBytes
                 && cursor.batch().baseOffset() < bound);
-        if (to == chunk.length) {
+        if (to == chunk.lengthBytes()) {
             chunks.onConsumed(source.key());
             if (endOffset >= segment.endOffset()) {
                 indexes.onConsumed(indexOf(segment).key());
             }
         }
-        if (to > chunk.length / MIN_SHARED_DIVISOR) {
+        if (to > chunk.lengthBytes() / READ_AHEAD_DIVISOR) {
             readAhead(uploaded, segmentNumber, number + 1);
         }
         tier.context.env.probes().hit("tier.read");
@@ -80,8 +79,8 @@ final class RemoteReader {
     }
 
     /** Returns null if the chunk is not loaded yet. The segment's index then stays in the cache. */
-    private byte @Nullable [] getChunk(RemoteSegment segment, RemoteCache.Source<byte[]> source) {
-        byte[] chunk = chunks.get(source);
+    private @Nullable BufferSlice getChunk(RemoteSegment segment, RemoteCache.Source<BufferSlice> source) {
+        BufferSlice chunk = chunks.get(source);
         if (chunk == null) {
             indexes.keep(indexOf(segment).key());
         }
@@ -93,8 +92,8 @@ final class RemoteReader {
     }
 
     /** Moves the cursor to the batch with an offset. Empty batches are skipped, except the last one. */
-    private RecordBatch firstWithRecords(byte[] chunk, long offset, long bound) {
-        cursor.wrap(new UnsafeBuffer(chunk), 0, chunk.length).next();
+    private RecordBatch firstWithRecords(BufferSlice chunk, long offset, long bound) {
+        cursor.wrap(chunk.buffer(), 0, chunk.lengthBytes()).next();
         while (cursor.batch().nextOffset() <= offset
                 || cursor.batch().recordCount() == 0 && cursor.batch().nextOffset() < bound) {
             cursor.next();
@@ -102,10 +101,9 @@ final class RemoteReader {
         return cursor.batch();
     }
 
-    private static FileRegion regionOf(byte[] chunk, int from, int to) {
-        BufferSlice batches = BufferSlice.of(chunk).slice(from, to - from);
-        boolean isShared = batches.lengthBytes() >= chunk.length / MIN_SHARED_DIVISOR;
-        return new MemoryRegion(isShared ? batches : BufferSlice.of(batches.toByteArray()));
+    /** The records are copied, because the cache may reuse their memory before the response is sent. */
+    private static FileRegion regionOf(BufferSlice chunk, int from, int to) {
+        return new MemoryRegion(BufferSlice.of(chunk.slice(from, to - from).toByteArray()));
     }
 
     /** Requests the next chunks, as far as the local log does not have their records. */
@@ -153,17 +151,17 @@ final class RemoteReader {
         return value;
     }
 
-    private @Nullable BatchPosition search(RemoteSegment segment, RemoteCache.Source<byte[]> source, long timestampMs,
+    private @Nullable BatchPosition search(RemoteSegment segment, RemoteCache.Source<BufferSlice> source,
+            long timestampMs,
             long fromOffset) {
-        byte[] chunk = require(getChunk(segment, source));
+        BufferSlice chunk = require(getChunk(segment, source));
         chunks.onConsumed(source.key());
-        cursor.wrap(new UnsafeBuffer(chunk), 0, chunk.length);
+        cursor.wrap(chunk.buffer(), 0, chunk.lengthBytes());
         while (cursor.next() == BatchCursor.Step.BATCH) {
             RecordBatch batch = cursor.batch();
             if (batch.maxTimestamp() >= timestampMs && batch.nextOffset() > fromOffset) {
                 return new BatchPosition(batch.baseOffset(), batch.lastOffset(), batch.maxTimestamp(),
-                        batch.partitionLeaderEpoch(), new MemoryRegion(
-                                BufferSlice.of(chunk).slice(batch.bufferOffset(), batch.sizeBytes())));
+                        batch.partitionLeaderEpoch(), regionOf(chunk, batch.bufferOffset(), cursor.position()));
             }
         }
         return null;
@@ -171,14 +169,18 @@ final class RemoteReader {
 
     private RemoteCache.Source<SegmentIndex> indexOf(RemoteSegment segment) {
         // The decoded index refers to the object's bytes.
-        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), 0), 2L * segment.indexBytes(),
+        return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), 0), segment.indexBytes(),
+                2L * segment.indexBytes(),
                 done -> tier.objects.readIndex(segment, counted(segment.indexBytes(), done)), tier::wake);
     }
 
-    private RemoteCache.Source<byte[]> chunkOf(RemoteSegment segment, SegmentIndex index, int number) {
+    private RemoteCache.Source<BufferSlice> chunkOf(RemoteSegment segment, SegmentIndex index, int number) {
         Chunk chunk = index.chunks().get(number);
+        ChunkBuffers buffers = tier.context.chunkBuffers;
         return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), number),
-                chunk.sizeBytes(), done -> tier.objects.readChunk(segment, chunk, counted(chunk.sizeBytes(), done)),
+                chunk.sizeBytes(), buffers.memoryBytes(chunk.sizeBytes()),
+                done -> tier.objects.readChunk(segment, chunk, counted(chunk.sizeBytes(),
+                        StoreDone.<BufferSlice>of(bytes -> done.onSuccess(buffers.store(bytes)), done::onFailure))),
                 tier::wake);
     }
 

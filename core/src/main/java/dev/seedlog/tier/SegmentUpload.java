@@ -148,9 +148,7 @@ final class SegmentUpload {
         tier.context.env.probes().hit("tier.upload.part");
         object.append(new BufferSlice(part, 0, partBytes), steps.then(sent -> {
             filledBytes -= partBytes;
-            byte[] next = new byte[Math.max(filledBytes, partBytes + sliceBytes)];
-            part.getBytes(partBytes, next, 0, filledBytes);
-            part = new UnsafeBuffer(next);
+            System.arraycopy(part.byteArray(), partBytes, part.byteArray(), 0, filledBytes);
             advance();
         }, this::fail));
     }

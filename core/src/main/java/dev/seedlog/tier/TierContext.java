@@ -1,5 +1,6 @@
 package dev.seedlog.tier;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -33,7 +34,8 @@ final class TierContext {
     final StoreCheck check;
     /** Indexes have a cache of their own, so that they and the chunks that they lead to do not wait for each other. */
     final RemoteCache<SegmentIndex> indexes;
-    final RemoteCache<byte[]> chunks;
+    final RemoteCache<BufferSlice> chunks;
+    final ChunkBuffers chunkBuffers;
     final UploadSlots uploads;
     final BrokerQuota copyQuota;
     final BrokerQuota fetchQuota;
@@ -67,8 +69,10 @@ final class TierContext {
         this.uploads = new UploadSlots((int) Math.max(1,
                 Math.min(MAX_UPLOADS, cacheBytes / CACHE_TO_UPLOAD_BYTES / settings.partBytes(store))));
         long indexBytes = cacheBytes / CACHE_TO_INDEX_BYTES;
-        this.indexes = new RemoteCache<>(env, indexBytes, fetchQuota, () -> settings);
-        this.chunks = new RemoteCache<>(env, cacheBytes - indexBytes, fetchQuota, () -> settings);
+        this.indexes = new RemoteCache<>(env, indexBytes, fetchQuota, () -> settings, index -> {});
+        this.chunkBuffers = new ChunkBuffers(settings.chunkBytes());
+        this.chunks =
+                new RemoteCache<>(env, cacheBytes - indexBytes, fetchQuota, () -> settings, chunkBuffers::release);
         this.check = new StoreCheck(this, node.nodeId());
     }
 
@@ -87,7 +91,7 @@ final class TierContext {
      */
     void logFailure(String action, StoreError error) {
         if (error.kind() == StoreError.Kind.DAMAGED || error.kind() == StoreError.Kind.NOT_FOUND) {
-            damage.add(nowNanos(), "Cannot " + action + ": " + error, "");
+            damage.add(nowNanos(), "Cannot " + action + ": " + error, " (see specs/guides/tiered-storage.md)");
         } else {
             failures.add(nowNanos(), "Cannot " + action + " (" + error.kind() + ")", ": " + error);
         }

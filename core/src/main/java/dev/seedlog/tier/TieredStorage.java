@@ -24,6 +24,11 @@ import java.util.function.Consumer;
 
 /** The tiered storage of a shard (Kafka's RemoteLogManager). It follows the settings and roles of the shard's logs. */
 public final class TieredStorage {
+    /**
+     * The limit for a shard, unless {@code seedlog.remote.cache.bytes} is set. It keeps that memory once it is used.
+     */
+    private static final long MAX_DEFAULT_CACHE_BYTES = 256 * 1024 * 1024;
+
     private final TierContext context;
     private final int brokerId;
     private final boolean hasStore;
@@ -43,7 +48,8 @@ public final class TieredStorage {
         this.config = node.config();
         long cacheBytes = config.isSet(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES)
                 ? config.getLong(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES)
-                : HeapShare.remoteReadBytes(env.shards().memoryBytes());
+                : Math.min(HeapShare.remoteReadBytes(env.shards().memoryBytes()),
+                        MAX_DEFAULT_CACHE_BYTES * env.shards().count());
         this.context = new TierContext(env, node, metadata, cacheBytes / env.shards().count());
         this.brokerId = node.nodeId();
         this.hasStore = node.objectStore().isPresent();
@@ -151,9 +157,9 @@ public final class TieredStorage {
         }
     }
 
-    /** The heap that the cache and the running uploads take. */
+    /** The memory that the cache and the running uploads take. */
     public long heapBytes() {
-        return context.indexes.usedBytes() + context.chunks.usedBytes()
+        return context.indexes.usedBytes() + context.chunks.usedBytes() + context.chunkBuffers.freeBytes()
                 + (long) context.uploads.used() * context.settings.partBytes(context.store);
     }
 

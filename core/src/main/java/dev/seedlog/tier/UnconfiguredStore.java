@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * all segments, and does not take its first local offset for the start of a partition.
  */
 final class UnconfiguredStore implements ObjectStore {
-    private static final StoreError ERROR = new StoreError(StoreError.Kind.REJECTED, "this broker",
-            "a topic has remote.storage.enable=true; set seedlog.remote.storage.url as on the other brokers");
+    private static final StoreError ERROR = new StoreError(StoreError.Kind.REJECTED, "seedlog.remote.storage.url",
+            "it is not set, or tiered storage is off, but this broker has a topic with remote.storage.enable=true");
 
     private final Timers timers;
 

@@ -50,6 +50,14 @@ public interface ObjectStore {
     void get(String key, long position, int maxBytes, StoreDone<ObjectContent> done);
 
     /**
+     * Like {@link #get}, but the bytes are only valid during the callback, so that the store can reuse their memory.
+     */
+    default void read(String key, long position, int maxBytes, StoreDone<BufferSlice> done) {
+        get(key, position, maxBytes,
+                StoreDone.of(content -> done.onSuccess(BufferSlice.of(content.bytes())), done::onFailure));
+    }
+
+    /**
      * Lists objects. Those of one folder are in the order of their keys. The order of folders depends on the store:
      * SeaweedFS has {@code a/x} before {@code a-b/x}, and S3 after it.
      *

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An object that is sent in parts, one at a time (S3's multipart upload). It becomes visible atomically with its last
- * part. After a failure only {@link #abort} may be called. The bytes of a part must never change afterwards.
+ * part. After a failure only {@link #abort} may be called. The bytes of a part must not change before its success.
  */
 public interface ObjectUpload {
     /** Sends a part that is not the last one. It has at least {@link ObjectStore#minPartBytes()} bytes. */

@@ -1,5 +1,8 @@
 package dev.seedlog.tier.bucket;
 
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.record.Crc32c;
+
 /**
  * Whole batches of an uploaded segment, which are read and verified together.
  *
@@ -14,10 +17,10 @@ public record Chunk(long position, int sizeBytes, long endOffset, long maxTimest
      *
      * @throws BadObjectException if they differ from those that were uploaded
      */
-    public void check(byte[] bytes) {
-        if (bytes.length != sizeBytes) {
+    public void check(BufferSlice bytes) {
+        if (bytes.lengthBytes() != sizeBytes) {
             throw BadObjectException.damaged("it ends before position " + (position + sizeBytes));
-        } else if (ObjectFormat.checksum(bytes, 0) != checksum) {
+        } else if (new Crc32c().compute(bytes.buffer(), bytes.offset(), sizeBytes) != checksum) {
             throw BadObjectException.damaged("the " + sizeBytes + " bytes at position " + position
                     + " have a wrong checksum");
         }

@@ -1,5 +1,6 @@
 package dev.seedlog.tier.bucket;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.ObjectContent;
@@ -86,13 +87,15 @@ public final class PartitionObjects {
 
     /** Reads the index of a segment that a manifest lists. */
     public void readIndex(RemoteSegment segment, StoreDone<SegmentIndex> done) {
-        get(segment, BucketLayout.INDEX_SUFFIX, 0, MAX_METADATA_BYTES, bytes -> {
+        Function<byte[], SegmentIndex> decode = bytes -> {
             SegmentIndex index = SegmentIndex.decode(bytes);
             if (ObjectFormat.checksumIn(bytes) != segment.indexChecksum()) {
                 throw BadObjectException.damaged("it is not the index that the manifest lists");
             }
             return index;
-        }, done);
+        };
+        storeOf(segment).get(keyOf(segment, BucketLayout.INDEX_SUFFIX), 0, MAX_METADATA_BYTES,
+                checked(urlOf(segment, BucketLayout.INDEX_SUFFIX), decode, done));
     }
 
     /** Reads the index of a segment that no manifest is known to list, and returns what a manifest would say of it. */
@@ -107,15 +110,26 @@ public final class PartitionObjects {
         }, done));
     }
 
-    /** Reads the batches of a chunk. Those of a restored segment get the leader epoch 0. */
-    public void readChunk(RemoteSegment segment, Chunk chunk, StoreDone<byte[]> done) {
-        get(segment, BucketLayout.LOG_SUFFIX, chunk.position(), chunk.sizeBytes(), bytes -> {
-            chunk.check(bytes);
-            if (segment.isRestored()) {
-                resetEpochs(new UnsafeBuffer(bytes));
-            }
-            return bytes;
-        }, done);
+    /**
+     * Reads the batches of a chunk. Those of a restored segment get the leader epoch 0.
+     *
+     * @param done gets bytes that are only valid during the call
+     */
+    public void readChunk(RemoteSegment segment, Chunk chunk, StoreDone<BufferSlice> done) {
+        String url = urlOf(segment, BucketLayout.LOG_SUFFIX);
+        storeOf(segment).read(keyOf(segment, BucketLayout.LOG_SUFFIX), chunk.position(), chunk.sizeBytes(),
+                StoreDone.of(bytes -> {
+                    try {
+                        chunk.check(bytes);
+                    } catch (BadObjectException e) {
+                        done.onFailure(e.at(url, bytes.toByteArray()));
+                        return;
+                    }
+                    if (segment.isRestored()) {
+                        resetEpochs(new UnsafeBuffer(bytes.buffer(), bytes.offset(), bytes.lengthBytes()));
+                    }
+                    done.onSuccess(bytes);
+                }, done::onFailure));
     }
 
     /** A client that has seen a later epoch than the partition's would reject all metadata as stale (KIP-320). */
@@ -169,12 +183,12 @@ public final class PartitionObjects {
                 .damaged("it has " + listedBytes + " bytes instead of " + expected).at(urlOf(segment, suffix));
     }
 
-    private <T> void get(RemoteSegment segment, String suffix, long position, int maxBytes, Function<byte[], T> check,
-            StoreDone<T> done) {
-        String file = segment.name() + suffix;
-        ObjectStore source = segment.isRestored() ? origins.apply(segment.origin()) : store;
-        source.get(segment.isRestored() ? file : key(file), position, maxBytes,
-                checked(urlOf(segment, suffix), check, done));
+    private ObjectStore storeOf(RemoteSegment segment) {
+        return segment.isRestored() ? origins.apply(segment.origin()) : store;
+    }
+
+    private String keyOf(RemoteSegment segment, String suffix) {
+        return (segment.isRestored() ? "" : prefix) + segment.name() + suffix;
     }
 
     private static <T> StoreDone<ObjectContent> checked(String url, Function<byte[], T> check, StoreDone<T> done) {

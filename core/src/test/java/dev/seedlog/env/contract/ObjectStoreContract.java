@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +102,18 @@ public abstract class ObjectStoreContract extends WorldTest {
         assertArrayEquals(Arrays.copyOfRange(ONE, 99, 100), client.get("a", 99, Integer.MAX_VALUE).value().bytes());
         assertEquals(0, client.get("a", 100, 1).value().bytes().length);
         assertEquals(0, client.get("a", 1L << 40, 1).value().bytes().length);
+    }
+
+    @Test
+    void readsThatReuseMemoryHaveTheirOwnBytes() {
+        byte[] large = new byte[700_000];
+        new Random(1).nextBytes(large);
+        client.put("a", large).value();
+        for (int position : List.of(0, 300_001, 699_990, 700_000)) {
+            assertArrayEquals(Arrays.copyOfRange(large, position, Math.min(large.length, position + 500_000)),
+                    client.read("a", position, 500_000).value());
+        }
+        assertFails(StoreError.Kind.NOT_FOUND, client.read("b", 0, 1));
     }
 
     @Test

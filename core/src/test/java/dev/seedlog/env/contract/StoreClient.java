@@ -117,6 +117,12 @@ public final class StoreClient {
         return send(done -> store.get(key, position, maxBytes, done));
     }
 
+    /** Copies the bytes that the store lends. */
+    public Request<byte[]> read(String key, long position, int maxBytes) {
+        return send(done -> store.read(key, position, maxBytes,
+                StoreDone.of(bytes -> done.onSuccess(bytes.toByteArray()), done::onFailure)));
+    }
+
     public Request<List<ListedObject>> list(String prefix, String afterKey) {
         return send(done -> store.list(prefix, afterKey, done));
     }

@@ -1,10 +1,10 @@
 package dev.seedlog.real.store;
 
 import dev.seedlog.env.store.ListedObject;
-import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.PutCondition;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The requests of an {@link dev.seedlog.env.store.ObjectStore} as blocking calls, for valid keys and prefixes. Several
@@ -24,11 +24,16 @@ public interface BlockingStore {
 
     void abortUploads(String prefix);
 
-    ObjectContent get(String key, long position, int maxBytes);
+    /** Reads a range into an array that the allocator returns for its size. That array may be longer. */
+    Range get(String key, long position, int maxBytes, IntFunction<byte[]> allocator);
 
     List<ListedObject> list(String prefix, String afterKey);
 
     void delete(String key);
+
+    /** The bytes at the beginning of an array, and the version of their object. */
+    record Range(byte[] array, int sizeBytes, String version) {
+    }
 
     /** The blocking form of {@link dev.seedlog.env.store.ObjectUpload}. One thread calls it at a time. */
     interface Upload {

@@ -2,7 +2,6 @@ package dev.seedlog.real.store;
 
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.store.ListedObject;
-import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.ObjectKeys;
 import dev.seedlog.env.store.ObjectStore;
 import dev.seedlog.env.store.PutCondition;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.IntFunction;
 
 /**
  * An object store in a directory, which several processes may share. An object is the file with its key as the path,
@@ -111,7 +111,7 @@ final class DirectoryStore implements BlockingStore {
     }
 
     @Override
-    public ObjectContent get(String key, long position, int maxBytes) {
+    public Range get(String key, long position, int maxBytes, IntFunction<byte[]> allocator) {
         Path object = root.resolve(key);
         files.checkRoot();
         if (Files.isDirectory(object)) {
@@ -123,16 +123,17 @@ final class DirectoryStore implements BlockingStore {
                 files.flushFolders(object);
             }
             long sizeBytes = channel.size();
-            byte[] bytes = new byte[(int) Math.max(0, Math.min(maxBytes, sizeBytes - position))];
-            for (int at = 0; at < bytes.length;) {
-                int read = channel.read(ByteBuffer.wrap(bytes, at, Math.min(MAX_IO_BYTES, bytes.length - at)),
+            int length = (int) Math.max(0, Math.min(maxBytes, sizeBytes - position));
+            byte[] bytes = allocator.apply(length);
+            for (int at = 0; at < length;) {
+                int read = channel.read(ByteBuffer.wrap(bytes, at, Math.min(MAX_IO_BYTES, length - at)),
                         position + at);
                 if (read < 0) {
                     throw new EOFException("the file has become shorter");
                 }
                 at += read;
             }
-            return new ObjectContent(bytes, bytes.length == sizeBytes ? versionOf(ByteBuffer.wrap(bytes)) : "");
+            return new Range(bytes, length, length == sizeBytes ? versionOf(ByteBuffer.wrap(bytes, 0, length)) : "");
         } catch (NoSuchFileException e) {
             files.checkRoot();
             throw StoreException.noObject();

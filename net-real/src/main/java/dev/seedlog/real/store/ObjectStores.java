@@ -26,6 +26,7 @@ public final class ObjectStores {
     private final ThreadPoolExecutor uploads;
     private final ThreadPoolExecutor writes;
     private final Map<String, DirectoryStore> directories = new ConcurrentHashMap<>();
+    private final ReadArrays readArrays = new ReadArrays(READ_THREADS);
     private volatile @Nullable S3Provider s3;
 
     public ObjectStores(String nodeName, FileAccess fileAccess) {
@@ -37,6 +38,10 @@ public final class ObjectStores {
 
     ThreadPoolExecutor reads() {
         return reads;
+    }
+
+    ReadArrays readArrays() {
+        return readArrays;
     }
 
     ThreadPoolExecutor uploads() {

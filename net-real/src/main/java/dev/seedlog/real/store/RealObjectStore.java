@@ -65,7 +65,21 @@ public final class RealObjectStore implements ObjectStore {
 
     @Override
     public void get(String key, long position, int maxBytes, StoreDone<ObjectContent> done) {
-        send(stores.reads(), key, ObjectKeys.isValid(key), done, store -> store.get(key, position, maxBytes));
+        send(stores.reads(), key, ObjectKeys.isValid(key), done, store -> {
+            BlockingStore.Range range = store.get(key, position, maxBytes, byte[]::new);
+            return new ObjectContent(range.array(), range.version());
+        });
+    }
+
+    @Override
+    public void read(String key, long position, int maxBytes, StoreDone<BufferSlice> done) {
+        ReadArrays arrays = stores.readArrays();
+        StoreDone<BlockingStore.Range> lend = StoreDone.of(range -> {
+            done.onSuccess(BufferSlice.of(range.array()).slice(0, range.sizeBytes()));
+            arrays.release(range.array());
+        }, done::onFailure);
+        send(stores.reads(), key, ObjectKeys.isValid(key), lend,
+                store -> store.get(key, position, maxBytes, arrays::acquire));
     }
 
     @Override

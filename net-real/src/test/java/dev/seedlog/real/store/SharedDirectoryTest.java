@@ -2,7 +2,6 @@ package dev.seedlog.real.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.real.disk.FileAccess;
@@ -47,7 +46,8 @@ class SharedDirectoryTest {
         } finally {
             writers.forEach(Process::destroyForcibly);
         }
-        assertEquals(PROCESSES * INCREMENTS, ByteBuffer.wrap(store.get(KEY, 0, Integer.BYTES).bytes()).getInt());
+        assertEquals(PROCESSES * INCREMENTS,
+                ByteBuffer.wrap(store.get(KEY, 0, Integer.BYTES, byte[]::new).array()).getInt());
     }
 
     /** Reports that it is ready, and begins when its input ends. */
@@ -57,8 +57,8 @@ class SharedDirectoryTest {
             System.out.println("ready");
             System.in.readAllBytes();
             for (int done = 0; done < INCREMENTS;) {
-                ObjectContent counter = store.get(KEY, 0, Integer.BYTES);
-                ByteBuffer next = ByteBuffer.wrap(counter.bytes());
+                BlockingStore.Range counter = store.get(KEY, 0, Integer.BYTES, byte[]::new);
+                ByteBuffer next = ByteBuffer.wrap(counter.array());
                 try {
                     store.put(KEY, next.putInt(0, next.getInt(0) + 1), PutCondition.ifVersion(counter.version()));
                     done++;

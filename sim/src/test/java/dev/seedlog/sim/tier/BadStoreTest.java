@@ -149,6 +149,7 @@ class BadStoreTest {
                 damage.apply(t, url, t.urls(suffix).get(1));
                 assertEquals(ErrorCode.CORRUPT_MESSAGE.code(), t.fetch(t.leader(), 0).errorCode());
                 assertTrue(t.metric("RemoteFetchErrorsPerSec") >= 3);
+                assertEquals(1, t.health("FailingPartitionCount"));
                 t.expectReadsFrom(10);
                 t.store.write(url, original);
                 t.expectReadsFrom(0);

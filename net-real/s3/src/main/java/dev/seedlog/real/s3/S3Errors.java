@@ -27,7 +27,8 @@ final class S3Errors {
             return ofResponse(response);
         }
         return new StoreException(StoreError.Kind.UNAVAILABLE, "the store cannot be reached ("
-                + cause.getClass().getSimpleName() + ": " + oneLine(String.valueOf(cause.getMessage())) + ")");
+                + cause.getClass().getSimpleName() + ": " + oneLine(String.valueOf(cause.getMessage()))
+                + "); check the network and the endpoint");
     }
 
     private static StoreException ofResponse(AwsServiceException response) {

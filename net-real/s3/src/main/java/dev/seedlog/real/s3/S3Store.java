@@ -1,7 +1,6 @@
 package dev.seedlog.real.s3;
 
 import dev.seedlog.env.store.ListedObject;
-import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.ObjectKeys;
 import dev.seedlog.env.store.ObjectStore;
 import dev.seedlog.env.store.PutCondition;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -83,40 +83,43 @@ final class S3Store implements BlockingStore {
     }
 
     @Override
-    public ObjectContent get(String key, long position, int maxBytes) {
+    public Range get(String key, long position, int maxBytes, IntFunction<byte[]> allocator) {
         GetObjectRequest request = GetObjectRequest.builder().bucket(bucket).key(root + key)
                 .range("bytes=" + position + "-" + (position + maxBytes - 1)).build();
         return call(() -> {
             try {
-                return client.getObject(request, (response, body) -> read(response, body, position, maxBytes));
+                return client.getObject(request,
+                        (response, body) -> read(response, body, position, maxBytes, allocator));
             } catch (S3Exception e) {
                 if (e.statusCode() != RANGE_NOT_SATISFIABLE) {
                     throw e;
                 }
                 // An empty object has no range at all, but its reader needs the version.
-                return position > 0 ? new ObjectContent(new byte[0], "") : client.getObject(
-                        request.toBuilder().range(null).build(), (response, body) -> read(response, body, 0, maxBytes));
+                return position > 0 ? new Range(allocator.apply(0), 0, "") : client.getObject(
+                        request.toBuilder().range(null).build(),
+                        (response, body) -> read(response, body, 0, maxBytes, allocator));
             }
         });
     }
 
-    private static ObjectContent read(GetObjectResponse response, InputStream body, long position, int maxBytes)
-            throws IOException {
+    private static Range read(GetObjectResponse response, InputStream body, long position, int maxBytes,
+            IntFunction<byte[]> allocator) throws IOException {
         String range = Objects.requireNonNullElse(response.contentRange(), "bytes 0-");
         Long sizeBytes = response.contentLength();
         if (sizeBytes == null || sizeBytes > maxBytes
                 || sizeBytes > 0 && !range.startsWith("bytes " + position + "-")) {
             throw new StoreException(StoreError.Kind.REJECTED, "the store did not respond with the requested range");
         }
-        byte[] bytes = new byte[sizeBytes.intValue()];
-        for (int at = 0; at < bytes.length;) {
-            int read = body.read(bytes, at, Math.min(MAX_IO_BYTES, bytes.length - at));
+        int length = sizeBytes.intValue();
+        byte[] bytes = allocator.apply(length);
+        for (int at = 0; at < length;) {
+            int read = body.read(bytes, at, Math.min(MAX_IO_BYTES, length - at));
             if (read < 0) {
-                throw new EOFException("the response ends after " + at + " of " + bytes.length + " bytes");
+                throw new EOFException("the response ends after " + at + " of " + length + " bytes");
             }
             at += read;
         }
-        return new ObjectContent(bytes, versionOf(response.eTag()));
+        return new Range(bytes, length, versionOf(response.eTag()));
     }
 
     /** Reads further pages if one is short, which S3 allows, or has keys that are not ours. */
