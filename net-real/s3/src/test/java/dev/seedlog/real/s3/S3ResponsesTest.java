@@ -97,7 +97,7 @@ class S3ResponsesTest {
         ByteBuffer part = ByteBuffer.allocate(2 << 20);
         for (int i = 0; i < 5; i++) {
             respond(200, "abc", 0);
-            store.get("a", 0, 100);
+            store.get("a", 0, 100, byte[]::new);
             server.removeContext("/");
             respond(200, "", 0);
             store.put("a", CONTENT, PutCondition.NONE);
@@ -126,20 +126,20 @@ class S3ResponsesTest {
     @Test
     void aResponseThatBreaksOffIsNotTheEndOfTheObject() {
         respond(200, "abc", 5);
-        assertFails(StoreError.Kind.UNAVAILABLE, "cannot be reached", () -> store.get("a", 0, 100));
+        assertFails(StoreError.Kind.UNAVAILABLE, "cannot be reached", () -> store.get("a", 0, 100, byte[]::new));
     }
 
     @Test
     void aStoreThatIgnoresRangesIsRejected() {
         respond(200, "abc", 0);
-        assertFails(StoreError.Kind.REJECTED, "requested range", () -> store.get("a", 1, 100));
-        assertFails(StoreError.Kind.REJECTED, "requested range", () -> store.get("a", 0, 2));
+        assertFails(StoreError.Kind.REJECTED, "requested range", () -> store.get("a", 1, 100, byte[]::new));
+        assertFails(StoreError.Kind.REJECTED, "requested range", () -> store.get("a", 0, 2, byte[]::new));
     }
 
     @Test
     void aRefusedConnectionIsNamed() {
         server.stop(0);
-        assertFails(StoreError.Kind.UNAVAILABLE, "Connection refused", () -> store.get("a", 0, 1));
+        assertFails(StoreError.Kind.UNAVAILABLE, "Connection refused", () -> store.get("a", 0, 1, byte[]::new));
     }
 
     @Test
