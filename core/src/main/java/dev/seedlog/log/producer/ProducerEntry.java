@@ -64,17 +64,6 @@ public final class ProducerEntry {
         lastTimestampMs = timestampMs;
     }
 
-    /** Adds a batch from before the last one and after all others that are known. */
-    void recallBatch(int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
-        int last = --batches;
-        int newestSequence = lastSequenceOf(last);
-        long newestOffset = lastOffsetOf(last);
-        int newestDelta = offsetDeltaOf(last);
-        long newestTimestampMs = timestampOf(last);
-        addBatch(lastSequence, lastOffset, offsetDelta, timestampMs);
-        addBatch(newestSequence, newestOffset, newestDelta, newestTimestampMs);
-    }
-
     /** Starts a new epoch, which has its own sequences. */
     void enterEpoch(short newEpoch) {
         if (epoch != newEpoch) {
@@ -109,6 +98,11 @@ public final class ProducerEntry {
         return transactionFirstOffset != NO_TRANSACTION && lastOffsetOf(batch) >= transactionFirstOffset;
     }
 
+    /** The number of known batches. */
+    int batches() {
+        return batches;
+    }
+
     long firstOffsetOf(int batch) {
         return lastOffsetOf(batch) - offsetDeltaOf(batch);
     }
@@ -121,11 +115,11 @@ public final class ProducerEntry {
         return fields[FIELDS * batch + TIMESTAMP];
     }
 
-    private int lastSequenceOf(int batch) {
+    int lastSequenceOf(int batch) {
         return (int) (fields[FIELDS * batch + SEQUENCES] >> Integer.SIZE);
     }
 
-    private int offsetDeltaOf(int batch) {
+    int offsetDeltaOf(int batch) {
         return (int) fields[FIELDS * batch + SEQUENCES];
     }
 

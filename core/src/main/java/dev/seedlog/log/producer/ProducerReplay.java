@@ -4,7 +4,6 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.BatchScan;
-import dev.seedlog.log.segment.BatchSearch;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
@@ -24,7 +23,6 @@ public final class ProducerReplay {
     private static final int BATCHES_IN_SLICE = 2_000;
     /** A batch that is read as a whole counts once more for each so many bytes. */
     private static final int BYTES_OF_A_BATCH = 512;
-    private static final int RECALLED_BYTES = 256 * 1024;
 
     private final LogContext context;
     private final SegmentList segments;
@@ -71,68 +69,12 @@ public final class ProducerReplay {
         this.startOffset = loadSnapshot(Math.min(snapshotLimit, endOffset), compactedBelow);
         this.nextOffset = startOffset;
         this.segmentNumber = Math.max(0, segments.floor(nextOffset));
-        if (producers.size() > 0) {
-            recallBefore(nextOffset);
-        }
     }
 
     /** Replaces the observer, and returns this replay. */
     public ProducerReplay observedBy(Observer other) {
         observer = other;
         return this;
-    }
-
-    /**
-     * Reads the batches just before the snapshot, because a producer may retry some of them. Segments may be small, so
-     * it may read several.
-     */
-    private void recallBefore(long snapshotOffset) {
-        int last = Math.max(0, segments.floor(snapshotOffset - 1));
-        int first = last;
-        long left = RECALLED_BYTES;
-        while (first > 0 && segments.get(first).sizeBytes() < left) {
-            left -= segments.get(first).sizeBytes();
-            first--;
-        }
-        for (int i = first; i <= last; i++) {
-            try {
-                recall(segments.get(i), i == first ? left : RECALLED_BYTES,
-                        i == last ? snapshotOffset : segments.get(i + 1).baseOffset());
-            } catch (CorruptFileException e) {
-                // Readers of these batches will get the error. Retries of them are unlikely, so loading continues.
-                LOGGER.warn("{}; what producers sent there is not recalled", e.getMessage());
-            }
-        }
-    }
-
-    /** Reads at least the last {@code bytes} of a segment before the offset {@code end}. */
-    private void recall(Segment segment, long bytes, long end) {
-        if (end <= segment.baseOffset()) {
-            return;
-        }
-        int from = segment.sizeBytes() <= bytes ? 0 : segment.positionBefore(end - 1, (int) bytes);
-        BatchScan scan = context.scan().start(segment.file(), from, segment.sizeBytes(), BatchScan.SCAN_BYTES);
-        while (nextReadable(segment, scan, end) && scan.batch().baseOffset() < end) {
-            if (scan.batch().hasProducerId() && scan.isCrcValid()) {
-                producers.recall(scan.batch());
-            }
-        }
-    }
-
-    /** Moves to the next batch, also over damage: a producer may retry the batches after it. */
-    private static boolean nextReadable(Segment segment, BatchScan scan, long end) {
-        BatchScan.Step step = scan.next();
-        if (step != BatchScan.Step.INVALID) {
-            return step == BatchScan.Step.BATCH;
-        }
-        LOGGER.warn("{}; a retry of this batch would not be detected",
-                corrupt(segment, scan, scan.problem()).getMessage());
-        BatchSearch search = new BatchSearch(scan, segment, (int) scan.position());
-        int lastIndexed = segment.positionBefore(end - 1);
-        while (!search.advance() && search.position() <= lastIndexed) {
-            // This blocks the shard, so it ends one slice after the last indexed batch before the end.
-        }
-        return search.found() != BatchSearch.NONE;
     }
 
     /**

@@ -9,7 +9,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A producer snapshot: the producer state of a log at an offset. Its file has the version, which is 1 (16 bits), the
- * CRC32C of the rest, the number of producers, and 46 bytes for each. It only has the last batch of each producer.
+ * CRC32C of the rest, the number of entries, and 46 bytes for each. An entry has a producer and one of its batches.
+ *
+ * <p>Kafka writes one entry for each producer, with its last batch. A producer may retry five, so here the entries of
+ * its earlier batches precede that one. Kafka reads such a file, and keeps the last entry of each producer.
  *
  * @param offset the log end at that time
  * @param bytes the file's content
@@ -18,6 +21,8 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
 
     static final int HEADER_BYTES = 10;
     static final int ENTRY_BYTES = 46;
+    /** With more producers, a snapshot has only the last batch of each. That limits the earlier ones to 18 MB. */
+    private static final int MAX_PRODUCERS_WITH_ALL_BATCHES = 100_000;
     private static final short VERSION = 1;
     private static final int CRC_AT = 2;
     private static final int COUNT_AT = 6;
@@ -54,25 +59,46 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
         }
     }
 
-    private static byte[] encode(List<ProducerEntry> entries) {
-        byte[] bytes = new byte[HEADER_BYTES + entries.size() * ENTRY_BYTES];
+    private static byte[] encode(List<ProducerEntry> producers) {
+        boolean hasAllBatches = producers.size() <= MAX_PRODUCERS_WITH_ALL_BATCHES;
+        int earlier = hasAllBatches ? producers.stream().mapToInt(ProducerSnapshot::earlierBatches).sum() : 0;
+        int count = producers.size() + earlier;
+        byte[] bytes = new byte[HEADER_BYTES + count * ENTRY_BYTES];
         UnsafeBuffer buffer = new UnsafeBuffer(bytes);
         buffer.putShort(0, VERSION, ByteOrder.BIG_ENDIAN);
-        buffer.putInt(COUNT_AT, entries.size(), ByteOrder.BIG_ENDIAN);
+        buffer.putInt(COUNT_AT, count, ByteOrder.BIG_ENDIAN);
         int at = HEADER_BYTES;
-        for (ProducerEntry entry : entries) {
-            buffer.putLong(at, entry.producerId, ByteOrder.BIG_ENDIAN);
-            buffer.putShort(at + EPOCH_AT, entry.epoch, ByteOrder.BIG_ENDIAN);
-            buffer.putInt(at + LAST_SEQUENCE_AT, entry.lastSequence(), ByteOrder.BIG_ENDIAN);
-            buffer.putLong(at + LAST_OFFSET_AT, entry.lastOffset(), ByteOrder.BIG_ENDIAN);
-            buffer.putInt(at + OFFSET_DELTA_AT, entry.lastOffsetDelta(), ByteOrder.BIG_ENDIAN);
-            buffer.putLong(at + TIMESTAMP_AT, entry.lastTimestampMs, ByteOrder.BIG_ENDIAN);
-            buffer.putInt(at + COORDINATOR_EPOCH_AT, entry.coordinatorEpoch, ByteOrder.BIG_ENDIAN);
-            buffer.putLong(at + TRANSACTION_AT, entry.transactionFirstOffset, ByteOrder.BIG_ENDIAN);
+        for (ProducerEntry producer : producers) {
+            for (int i = 0; hasAllBatches && i < earlierBatches(producer); i++) {
+                putBatch(buffer, at, producer.lastSequenceOf(i), producer.lastOffsetOf(i), producer.offsetDeltaOf(i));
+                // Kafka skips entries that have expired by their timestamp. None may outlive the last one.
+                putProducer(buffer, at, producer, Math.min(producer.timestampOf(i), producer.lastTimestampMs));
+                at += ENTRY_BYTES;
+            }
+            putBatch(buffer, at, producer.lastSequence(), producer.lastOffset(), producer.lastOffsetDelta());
+            putProducer(buffer, at, producer, producer.lastTimestampMs);
             at += ENTRY_BYTES;
         }
         buffer.putInt(CRC_AT, crc(buffer), ByteOrder.BIG_ENDIAN);
         return bytes;
+    }
+
+    private static int earlierBatches(ProducerEntry producer) {
+        return Math.max(0, producer.batches() - 1);
+    }
+
+    private static void putBatch(UnsafeBuffer buffer, int at, int lastSequence, long lastOffset, int offsetDelta) {
+        buffer.putInt(at + LAST_SEQUENCE_AT, lastSequence, ByteOrder.BIG_ENDIAN);
+        buffer.putLong(at + LAST_OFFSET_AT, lastOffset, ByteOrder.BIG_ENDIAN);
+        buffer.putInt(at + OFFSET_DELTA_AT, offsetDelta, ByteOrder.BIG_ENDIAN);
+    }
+
+    private static void putProducer(UnsafeBuffer buffer, int at, ProducerEntry producer, long timestampMs) {
+        buffer.putLong(at, producer.producerId, ByteOrder.BIG_ENDIAN);
+        buffer.putShort(at + EPOCH_AT, producer.epoch, ByteOrder.BIG_ENDIAN);
+        buffer.putLong(at + TIMESTAMP_AT, timestampMs, ByteOrder.BIG_ENDIAN);
+        buffer.putInt(at + COORDINATOR_EPOCH_AT, producer.coordinatorEpoch, ByteOrder.BIG_ENDIAN);
+        buffer.putLong(at + TRANSACTION_AT, producer.transactionFirstOffset, ByteOrder.BIG_ENDIAN);
     }
 
     /**
@@ -90,21 +116,24 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
         }
         int count = buffer.getInt(COUNT_AT, ByteOrder.BIG_ENDIAN);
         if (count < 0 || HEADER_BYTES + (long) count * ENTRY_BYTES != bytes.length) {
-            throw new CorruptFileException(path, count + " producers in " + bytes.length + " bytes");
+            throw new CorruptFileException(path, count + " entries in " + bytes.length + " bytes");
         }
         if (buffer.getInt(CRC_AT, ByteOrder.BIG_ENDIAN) != crc(buffer)) {
             throw new CorruptFileException(path, "the checksum is wrong");
         }
-        List<ProducerEntry> entries = new ArrayList<>(count);
+        List<ProducerEntry> producers = new ArrayList<>();
         for (int at = HEADER_BYTES; at < bytes.length; at += ENTRY_BYTES) {
-            entries.add(decodeEntry(buffer, at));
+            long producerId = buffer.getLong(at, ByteOrder.BIG_ENDIAN);
+            if (producers.isEmpty() || producers.get(producers.size() - 1).producerId != producerId) {
+                producers.add(new ProducerEntry(producerId));
+            }
+            decodeInto(producers.get(producers.size() - 1), buffer, at);
         }
-        return entries;
+        return producers;
     }
 
-    private static ProducerEntry decodeEntry(UnsafeBuffer buffer, int at) {
-        ProducerEntry entry = new ProducerEntry(buffer.getLong(at, ByteOrder.BIG_ENDIAN));
-        entry.epoch = buffer.getShort(at + EPOCH_AT, ByteOrder.BIG_ENDIAN);
+    private static void decodeInto(ProducerEntry entry, UnsafeBuffer buffer, int at) {
+        entry.enterEpoch(buffer.getShort(at + EPOCH_AT, ByteOrder.BIG_ENDIAN));
         long timestampMs = buffer.getLong(at + TIMESTAMP_AT, ByteOrder.BIG_ENDIAN);
         long lastOffset = buffer.getLong(at + LAST_OFFSET_AT, ByteOrder.BIG_ENDIAN);
         if (lastOffset >= 0) {
@@ -115,7 +144,6 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
         entry.coordinatorEpoch = buffer.getInt(at + COORDINATOR_EPOCH_AT, ByteOrder.BIG_ENDIAN);
         entry.transactionFirstOffset = Math.max(ProducerEntry.NO_TRANSACTION,
                 buffer.getLong(at + TRANSACTION_AT, ByteOrder.BIG_ENDIAN));
-        return entry;
     }
 
     private static int crc(UnsafeBuffer buffer) {

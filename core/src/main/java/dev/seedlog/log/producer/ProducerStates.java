@@ -1,7 +1,5 @@
 package dev.seedlog.log.producer;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
@@ -236,20 +234,6 @@ public final class ProducerStates {
             preparedInOrder.clear();
             newProducers = 0;
             preparedTransactions.clear();
-        }
-    }
-
-    /**
-     * Adds a batch that the snapshot lacks. A snapshot has the last batch of each producer, but a producer may retry
-     * its last five. Batches must come in the order of the log.
-     */
-    void recall(RecordBatch batch) {
-        ProducerEntry entry = batch.hasProducerId() ? entry(batch.producerId()) : null;
-        boolean known = entry != null && entry.epoch() == batch.producerEpoch()
-                && batch.lastOffset() < entry.lastOffset();
-        if (known && !batch.isTransactional() && !batch.isControl()) {
-            requireNonNull(entry).recallBatch(batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(),
-                    batch.maxTimestamp());
         }
     }
 

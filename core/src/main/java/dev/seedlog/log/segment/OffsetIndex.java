@@ -64,12 +64,6 @@ final class OffsetIndex {
         return hasGap ? position(before + 1) : -1;
     }
 
-    /** An upper bound of the offsets before {@code position}; {@link Long#MAX_VALUE} if it is unknown. */
-    long boundAt(int position) {
-        int slot = firstSlotFrom(position);
-        return slot == index.entries() ? Long.MAX_VALUE : offset(slot);
-    }
-
     /** The first entry at this position or after it; the number of entries if there is none. */
     int firstSlotFrom(int position) {
         int low = 0;

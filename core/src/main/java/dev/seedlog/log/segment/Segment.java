@@ -301,12 +301,6 @@ public final class Segment {
         return position < 0 || position >= sizeBytes ? 0 : position;
     }
 
-    /** The position of a batch that is more than {@code bytes} before {@code offset}; 0 if none is known. */
-    public int positionBefore(long offset, int bytes) {
-        search.moveBefore(indexes.offsets().boundAt(positionBefore(offset) - bytes) - 1, 0);
-        return (int) context.scan().position();
-    }
-
     /** Reads the offset after the last batch from the file; -1 if the file does not end with a complete batch. */
     public long readNextOffset() {
         long next = baseOffset;

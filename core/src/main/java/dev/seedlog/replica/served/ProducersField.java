@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProducersField {
     /** Far above the tags that Kafka assigns. */
     private static final int TAG = 10_000;
-    /** About 22,000 producers. A larger snapshot would delay the fetches on the same connection. */
+    /** At least 4,500 producers. A larger snapshot would delay the fetches on the same connection. */
     private static final int MAX_BYTES = 1024 * 1024;
 
     private ProducersField() {

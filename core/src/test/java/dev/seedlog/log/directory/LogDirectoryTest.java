@@ -68,23 +68,6 @@ class LogDirectoryTest {
         lastFiveOfEightAreKnownAgain();
     }
 
-    @Test
-    void recoversFiveBatchesOfAProducerFromFiveSegments() {
-        world.faults = "log.roll"::equals;
-        written(8);
-        world.stop();
-        lastFiveOfEightAreKnownAgain();
-    }
-
-    @Test
-    void recoversFiveBatchesOfAProducerBehindADamagedSegment() {
-        world.faults = "log.roll"::equals;
-        written(8);
-        world.stop();
-        damageFirstSegment();
-        lastFiveOfEightAreKnownAgain();
-    }
-
     /** Seed 20261226209528: the producer sent a rejected retry again in a new session, as a duplicate. */
     @Test
     void recoversFiveBatchesOfAProducerBehindDamageInTheirSegment() {
@@ -95,14 +78,6 @@ class LogDirectoryTest {
         Arrays.fill(damaged, 0, 30, (byte) 0);
         Arrays.fill(damaged, 2 * batchBytes, 2 * batchBytes + 30, (byte) 0);
         disk.put(LOG, damaged);
-        lastFiveOfEightAreKnownAgain();
-    }
-
-    @Test
-    void recoversFiveBatchesOfAProducerBehindALargeDamagedBatch() {
-        written(8, 1 << 20);
-        world.stop();
-        damageFirstSegment();
         lastFiveOfEightAreKnownAgain();
     }
 

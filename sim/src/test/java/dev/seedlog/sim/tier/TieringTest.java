@@ -21,6 +21,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -146,6 +147,22 @@ class TieringTest {
             assertEquals(1, t.metric("BuildRemoteLogAuxStateRequestsPerSec"));
             t.leader().kill().start().awaitServing();
             assertEquals(3, t.produce(retried));
+            t.expectReadsFrom(0);
+        }
+    }
+
+    /** Seed 45474010559: the retry was rejected as out of order, and the producer wrote it again in a new epoch. */
+    @Test
+    void eachOfTheLastFiveBatchesOfAProducerIsKnownWhenOnlyTheStoreHasThem() {
+        try (var t = TieredTopic.cluster(2).create()) {
+            List<Batches> inFlight = IntStream.range(0, 5)
+                    .mapToObj(sequence -> Batches.at(t.nowMs()).producer(7, 0, sequence)).toList();
+            List<Long> offsets = inFlight.stream().map(t::produce).toList();
+            t.produce(30).awaitLocalStart(30);
+            t.leader().kill().start().awaitServing();
+            assertEquals(offsets, inFlight.stream().map(t::produce).toList());
+            moveToBroker2(t);
+            assertEquals(offsets, inFlight.stream().map(t::produce).toList());
             t.expectReadsFrom(0);
         }
     }

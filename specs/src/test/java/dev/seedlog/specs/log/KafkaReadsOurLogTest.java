@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -96,6 +97,22 @@ class KafkaReadsOurLogTest {
     void kafkaRecoversOurLogAfterACrash() throws IOException {
         writeLog();
         assertKafkaReads(false);
+    }
+
+    /** Otherwise Kafka would expect the sequence after the earlier batch, which our snapshot has too. */
+    @Test
+    void kafkaExpiresAProducerByItsLastBatch() throws IOException {
+        world.nowMs = System.currentTimeMillis();
+        PartitionLog ourLog = world.start().create();
+        LogWorld.append(ourLog, Batches.at(world.nowMs).producer(7, 0, 0).records(1, 5), 0);
+        LogWorld.append(ourLog, Batches.at(1_000).producer(7, 0, 1).records(1, 5), 0);
+        world.turn();
+        world.stop();
+        KafkaFiles.export(disk, target);
+        try (UnifiedLog log =
+                KafkaFiles.open(target.resolve(LogWorld.PARTITION.toString()), new Properties(), true, 0)) {
+            assertEquals(Map.of(), log.activeProducersWithLastSequence());
+        }
     }
 
     private void assertKafkaReads(boolean clean) throws IOException {
