@@ -22,6 +22,7 @@ import dev.seedlog.sim.workload.history.PollBuffer;
 import dev.seedlog.sim.workload.history.PollRecorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
+import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.Api;
 import java.util.List;
 import java.util.Map;
@@ -147,8 +148,11 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
         private void assign(TopicPartition partition, boolean fromEarliest) {
             consumed.forget(partition);
             abandonQuestion(partition);
-            if (!fromEarliest && !cluster().view().topicId(partition.topic()).isZero()) {
-                asking.put(partition, new BoundsOp(recorder(), workload().topic(partition.topic()),
+            TopicPlan topic = workload().topic(partition.topic());
+            // With read_committed the result is the last stable offset, which an open transaction holds below the end.
+            boolean asksForEnd = !fromEarliest && !(plan.settings().readCommitted() && topic.transactional());
+            if (asksForEnd && !cluster().view().topicId(partition.topic()).isZero()) {
+                asking.put(partition, new BoundsOp(recorder(), topic,
                         recorder().key(partition, cluster().view().topicId(partition.topic()))));
             }
             requireFetcher().assign(partition, fromEarliest);
