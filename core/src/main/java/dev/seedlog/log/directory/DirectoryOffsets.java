@@ -145,9 +145,12 @@ final class DirectoryOffsets {
         LogOffsets offsets = reported.getOrDefault(partition, new LogOffsets(0, 0, 0));
         boolean known = compactionKnown || !LogKind.of(partition, directory).mayBeCompacted();
         long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.NOT_KNOWN);
-        return new RecoveryHints(offsets.recoveryPoint(), offsets.logStartOffset(), offsets.highWatermark(),
+        boolean wasKafka = usedByKafka.contains(partition);
+        // Kafka's logs have no manifest. With our recovery point of 0, that would mean a new log, which has no gaps.
+        long recoveryPoint = wasKafka && offsets.recoveryPoint() == 0 ? LogOffsets.NOT_KNOWN : offsets.recoveryPoint();
+        return new RecoveryHints(recoveryPoint, offsets.logStartOffset(), offsets.highWatermark(),
                 isStartKnown(partition), compactedBelow, pointsAreThere,
-                new RecoveryHints.LastRun(clean, machineWasBooted, usedByKafka.contains(partition)));
+                new RecoveryHints.LastRun(clean, machineWasBooted, wasKafka));
     }
 
     /**

@@ -274,6 +274,31 @@ class DurabilityMarkerTest {
         return world.load();
     }
 
+    /** Seed 709958601804: the second start took the log for a new one, and set aside all records after its gap. */
+    @Test
+    void aCompactedLogOfKafkaWithoutARecoveryPointSurvivesAKillAfterItIsLoaded() {
+        for (int turns = 0; turns < 6; turns++) {
+            MemoryDisk ownDisk = new MemoryDisk();
+            LogWorld node = LogWorld.on(ownDisk);
+            node.config = LogConfig.DEFAULT.withCleanupPolicy(false, true).withSegmentBytes(100);
+            PartitionLog log = node.start().create();
+            for (int i = 0; i < 4; i++) {
+                LogWorld.append(log, Batches.at(1_000).keyed().records(1, 10), 0);
+                node.turns(5);
+            }
+            ownDisk.kill();
+            ownDisk.delete(LogFileNames.file(log.directory(), 1, LogFileNames.LOG));
+            ownDisk.put(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS, "0\n0\n".getBytes(StandardCharsets.UTF_8));
+            node.start().load();
+            node.directory.checkpoint(failure -> {});
+            node.turns(turns);
+            ownDisk.kill();
+            log = node.start().load();
+            assertEquals(4, log.logEndOffset(), "after " + turns + " turns");
+            assertEquals(List.of(), log.damage().all(), "after " + turns + " turns");
+        }
+    }
+
     @Test
     void aCompactionGapDoesNotDetermineTheLogStart() {
         assertEquals(0, loadedWithHoleAndWithoutStart(3).logStartOffset());
