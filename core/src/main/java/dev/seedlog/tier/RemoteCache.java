@@ -43,6 +43,8 @@ final class RemoteCache<T> {
     private static final int ENTRY_BYTES = 256;
     /** Each entry counts for at least this part of the limit, because some operations visit them all. */
     private static final int MAX_ENTRIES = 2_048;
+    /** So many may exceed the limit. A search by timestamp may need the one at the start of the log, and a later one. */
+    private static final int MIN_ENTRIES = 2;
 
     private final ShardEnv env;
     private final long maxBytes;
@@ -187,7 +189,7 @@ final class RemoteCache<T> {
         return entries.values().stream().filter(this::isPinned).mapToLong(this::chargedBytes).sum();
     }
 
-    /** An entry that exceeds the limit is read when no other one is left. */
+    /** Evicts entries that are not pinned, and returns whether another one may be read. */
     private boolean makeRoom(long sizeBytes) {
         Iterator<Entry<T>> oldest = entries.values().iterator();
         while (usedBytes + sizeBytes > maxBytes && oldest.hasNext()) {
@@ -198,7 +200,7 @@ final class RemoteCache<T> {
                 usedBytes -= chargedBytes(entry);
             }
         }
-        return usedBytes + sizeBytes <= maxBytes || entries.isEmpty();
+        return usedBytes + sizeBytes <= maxBytes || entries.size() < MIN_ENTRIES;
     }
 
     private void loadWaiting() {

@@ -136,6 +136,7 @@ final class RemoteReader {
                 BatchPosition found = index.chunks().get(number).maxTimestampMs() < timestampMs ? null
                         : search(segment, chunkOf(segment, index, number), timestampMs, fromOffset);
                 if (found != null && found.baseOffset() < segment.endOffset()) {
+                    indexes.onConsumed(indexOf(segment).key());
                     tier.context.env.probes().hit("tier.read.timestamp");
                     return found;
                 }
@@ -152,14 +153,13 @@ final class RemoteReader {
     }
 
     private @Nullable BatchPosition search(RemoteSegment segment, RemoteCache.Source<BufferSlice> source,
-            long timestampMs,
-            long fromOffset) {
+            long timestampMs, long fromOffset) {
         BufferSlice chunk = require(getChunk(segment, source));
-        chunks.onConsumed(source.key());
         cursor.wrap(chunk.buffer(), 0, chunk.lengthBytes());
         while (cursor.next() == BatchCursor.Step.BATCH) {
             RecordBatch batch = cursor.batch();
             if (batch.maxTimestamp() >= timestampMs && batch.nextOffset() > fromOffset) {
+                chunks.onConsumed(source.key());
                 return new BatchPosition(batch.baseOffset(), batch.lastOffset(), batch.maxTimestamp(),
                         batch.partitionLeaderEpoch(), regionOf(chunk, batch.bufferOffset(), cursor.position()));
             }

@@ -156,6 +156,8 @@ final class SegmentUpload {
     private void complete() {
         ProducerSnapshot producers = tier.local.producersAt(name.endOffset());
         if (producers == null && tier.local.isSnapshotPending(name.endOffset())) {
+            // A snapshot that recovery has rebuilt is written by the next flush, and an idle log has none.
+            tier.log.requestFlush();
             awaitDisk();
             return;
         }

@@ -56,6 +56,21 @@ class TieringIsolationTest {
         }
     }
 
+    /** Seed 709958601109: each search kept its index in a full cache for seconds, until clients timed out. */
+    @Test
+    void aSearchByTimestampFreesTheCacheForTheNextOne() {
+        try (var t = TieredTopic.cluster(1, "seedlog.remote.cache.bytes", "1",
+                "remote.list.offsets.request.timeout.ms", "1000").create()) {
+            t.produce(65).awaitLocalStart(60);
+
+            for (long offset = 5; offset < 60; offset += 10) {
+                assertEquals(offset, t.offset(t.acknowledged.get(offset)));
+            }
+
+            assertEquals(0, t.leader().metric("kafka.server:type=DelayedRemoteListOffsetsMetrics,name=ExpiresPerSec"));
+        }
+    }
+
     @Test
     void recordsWithOldTimestampsRollOneSegmentInEachInterval() {
         try (var t = TieredTopic.cluster(1, "remote.log.manager.task.interval.ms", "5000").create(

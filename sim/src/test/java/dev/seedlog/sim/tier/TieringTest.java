@@ -17,6 +17,9 @@ import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.log.Batches;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.simworld.StoreFault;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Collections;
 import java.util.List;
@@ -67,6 +70,34 @@ class TieringTest {
             long later = t.produce(Batches.at(t.nowMs() + 70_000));
             assertEquals(later, t.offset(RecordCalls.MAX_TIMESTAMP));
             assertEquals(later, t.offset(t.acknowledged.get(latest) + 1));
+        }
+    }
+
+    /** The first chunk has a later timestamp before the start of the log, so the search needs two chunks. */
+    @Test
+    void aTimestampIsFoundBehindDeletedRecordsWithTheSmallestCache() {
+        try (var t = TieredTopic.cluster(1, "seedlog.remote.cache.bytes", "1").create()) {
+            t.cluster.allowDeleteRecords(NAME);
+            t.produce(Batches.at(t.nowMs() + 60_000));
+            t.produce(34).awaitLocalStart(30);
+            assertEquals(1, t.cluster.call(RecordCalls.deleteBefore(PARTITION, 1)).value());
+            assertEquals(15, t.offset(t.acknowledged.get(15L)));
+        }
+    }
+
+    /** Seed 709958601004: the upload waited for a flush, which only the next record would have caused. */
+    @Test
+    void anIdlePartitionUploadsASegmentWhoseSnapshotWasRebuilt() {
+        try (var t = TieredTopic.on(1)) {
+            t.fail(StoreFault.OUTAGE);
+            t.produce(15).runFor(1_000);
+            String directory = t.leader().server().directoryOf(PARTITION);
+            SimulatedNode broker = t.leader().stop();
+            broker.disk().lose(LogFileNames.file(directory, 10, LogFileNames.SNAPSHOT));
+            broker.disk().lose(LogFileNames.file(directory, 15, LogFileNames.SNAPSHOT));
+            t.store.clearFaults();
+            broker.start().awaitServing();
+            t.awaitLocalStart(10).expectReadsFrom(0);
         }
     }
 
