@@ -20,23 +20,34 @@ public final class UserBudget {
     private static final int MULTIPLE_FOR_NEW_ENTRIES = 4;
     /** The existing entries of that user can still grow, to eight ninths. */
     private static final int MULTIPLE_FOR_GROWTH = 8;
-    /** A failover can bring more state than limit. A partition can use this part of its share all the same. */
+    /** A failover can leave more state than the limit. A partition can use this part of its share all the same. */
     private static final int GUARANTEED_PART = 4;
+    /** A larger partition can grow by this part of its share, so that its users who hold little can continue. */
+    private static final int MARGIN_PART = 16;
+    /** Each failover renews the margins. They end at this multiple of the limit. */
+    private static final int MAX_LIMITS_WITH_MARGINS = 2;
 
     private final StateBudget share;
     private final Map<String, Long> bytesByUser = new LinkedHashMap<>();
     private long usedBytes;
     private long ownedBytes;
     private int partitions;
+    private long failovers;
 
     /** Creates it without partitions; {@code share} has the limit that each of them adds. */
     public UserBudget(StateBudget share) {
         this.share = share;
     }
 
-    /** Sets the number of partitions that this shard leads. */
+    /** This shard has begun or ceased to lead a partition, and now leads so many. */
     public void leads(int count) {
         partitions = count;
+        failovers++;
+    }
+
+    /** The number of calls of {@link #leads}. */
+    long failovers() {
+        return failovers;
     }
 
     /** The size of all entries on this shard. */
@@ -67,20 +78,28 @@ public final class UserBudget {
      * @param adoptedBytes the size of the entry if the user does not hold it yet, otherwise 0
      * @param isUnowned whether the entry has no user so far
      * @param partitionBytes the size of all entries in its partition
+     * @param baselineBytes the size of that partition at its first decision after the last failover
      * @throws RejectedException with POLICY_VIOLATION if the user would hold too much
      */
-    void admit(String user, Growth growth, long adoptedBytes, boolean isUnowned, long partitionBytes) {
+    void admit(String user, Growth growth, long adoptedBytes, boolean isUnowned, long partitionBytes,
+            long baselineBytes) {
         long limitBytes = limitBytes();
         long unownedBytes = usedBytes - ownedBytes - (isUnowned ? adoptedBytes : 0);
         double ownedPart = Math.max(0, 1 - (double) unownedBytes / limitBytes);
         double freeBytes = Math.max(ownedPart * (limitBytes - usedBytes - growth.bytes()),
-                (double) share.max() / GUARANTEED_PART - partitionBytes - growth.bytes());
+                guaranteedBytes(baselineBytes) - partitionBytes - growth.bytes());
         long heldBytes = bytesByUser.getOrDefault(user, 0L) + adoptedBytes;
         int multiple = growth.isNewEntry() ? MULTIPLE_FOR_NEW_ENTRIES : MULTIPLE_FOR_GROWTH;
         if (heldBytes + growth.bytes() > multiple * freeBytes) {
             throw share.rejection(usedBytes, limitBytes, growth.bytes(), " " + user + " holds " + heldBytes
                     + ", and the rest is kept for users who hold less.");
         }
+    }
+
+    /** The size that a partition may have even if the shard is full. */
+    private long guaranteedBytes(long baselineBytes) {
+        boolean hasMargin = usedBytes / MAX_LIMITS_WITH_MARGINS < limitBytes();
+        return Math.max(share.max() / GUARANTEED_PART, hasMargin ? baselineBytes + share.max() / MARGIN_PART : 0);
     }
 
     /** Reports the budget. */

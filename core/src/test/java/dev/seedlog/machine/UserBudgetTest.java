@@ -97,6 +97,37 @@ class UserBudgetTest {
         assertTrue(grow(partition, "alice", "payments"));
     }
 
+    /** Seed 404374274349: the transaction of an honest client was rejected. */
+    @Test
+    void aUserWhoHoldsLittleContinuesInAPartitionThatHasArrivedWithTooMuch() {
+        budget.leads(3);
+        assertTrue(grow(partition, "alice", "payments"));
+        fill("mallory");
+        budget.leads(2);
+        failOver();
+        fill("mallory");
+        assertTrue(grow(partition, "alice", "payments"));
+    }
+
+    @Test
+    void aUserWhoHoldsLittleContinuesWhenAnotherPartitionTakesItsShareAway() {
+        budget.leads(2);
+        assertTrue(grow(partition, "alice", "payments"));
+        fill("mallory");
+        budget.leads(1);
+        assertFalse(grow(partition, "mallory", "more"));
+        assertTrue(grow(partition, "alice", "payments"));
+    }
+
+    @Test
+    void noNumberOfFailoversAndUsersTakesMoreThanTwiceTheLimit() {
+        for (int i = 0; i < 50; i++) {
+            fill("mallory" + i);
+            failOver();
+        }
+        assertEquals(2 * SHARE_BYTES, budget.usedBytes(), ENTRY_BYTES);
+    }
+
     @Test
     void aSmallPartitionGrowsBesideOneThatHasArrivedWithTooMuch() {
         budget.leads(2);
