@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,8 @@ public final class ObjectStores {
     private static final int READ_THREADS = 16;
     private static final int UPLOAD_THREADS = 8;
     private static final int WRITE_THREADS = 8;
+    /** A store that hangs must not delay a shutdown for long. */
+    private static final long STOP_WAIT_MS = 1_000;
 
     private final FileAccess fileAccess;
     private final ThreadPoolExecutor reads;
@@ -76,7 +79,7 @@ public final class ObjectStores {
         return provider;
     }
 
-    /** Drops the queued requests and interrupts the running ones, without waiting. */
+    /** Drops the queued requests and interrupts the running ones. A caller may then delete a store's directory. */
     public void stop() {
         for (ThreadPoolExecutor threads : List.of(reads, uploads, writes)) {
             threads.shutdownNow();
@@ -84,6 +87,12 @@ public final class ObjectStores {
         S3Provider provider = s3;
         if (provider != null) {
             provider.close();
+        }
+        try {
+            uploads.awaitTermination(STOP_WAIT_MS, TimeUnit.MILLISECONDS);
+            writes.awaitTermination(STOP_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
