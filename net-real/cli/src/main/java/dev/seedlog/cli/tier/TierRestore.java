@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
             + " The new cluster needs a location of its own, to which this command must be able to write. After an"
             + " interruption, run it again."})
 @Examples({"seedlog tier restore s3://archive/prod orders",
-    "seedlog tier restore /mnt/archive orders --as old-orders -c retention.ms=-1 --execute"})
+    "seedlog tier restore /mnt/archive orders --as old-orders --execute"})
 final class TierRestore extends ClientCommand {
 
     private static final String URL = BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_URL.name();
