@@ -30,7 +30,7 @@ for folder in "$release"/repository/dev/seedlog/seedlog-*/; do
     done
 done
 
-for artifact in $(grep -o 'seedlog-[a-z-]*' ci/artifacts/bom/pom.xml); do
+for artifact in $(grep -o 'seedlog-[a-z0-9-]*' ci/artifacts/bom/pom.xml); do
     [[ -d $release/repository/dev/seedlog/$artifact ]] || fail "the release lacks $artifact"
 done
 
