@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs the image that ci/oci-image has built: without variables, with those of apache/kafka and of Bitnami's image, and
-# with bad volumes, users, limits and ports. Arguments select checks by name. It needs the port 9092 of this machine.
+# with tiering, bad volumes, users, limits and ports. Arguments select checks by name. It needs the ports 9092 and 9093
+# of this machine.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
@@ -9,13 +10,18 @@ source ci/lib.sh
 source ci/lib/checks.sh
 # shellcheck source=ci/lib/containers.sh
 source ci/lib/containers.sh
+# shellcheck source=ci/lib/node.sh
+source ci/lib/node.sh
+# shellcheck source=ci/lib/seaweedfs.sh
+source ci/lib/seaweedfs.sh
 
 MAX_PULL_BYTES=60000000
 work=$(mktemp -d)
 chmod 755 "$work"
 node=seedlog-check-$$
-trap 'remove; rm -rf "$work"' EXIT
+trap 'remove; seaweedfs_kill "$work/store"; rm -rf "$work"' EXIT
 use_podman "$work"
+need curl curl
 need kcat kcat
 need openssl openssl
 
@@ -126,6 +132,24 @@ bitnami_variables() {
     [[ -d $work/bitnami/data/orders-0 ]] || fail "the data is not on the volume"
 }
 
+# The image's JDK has few modules, and the S3 client must work with them.
+tiering() {
+    seaweedfs_start "$work/store"
+    remove
+    podman run --detach --name $node --network host --read-only \
+        --env KAFKA_SEEDLOG_REMOTE_STORAGE_URL="s3://$SEAWEEDFS_BUCKET/image" \
+        --env KAFKA_SEEDLOG_REMOTE_STORAGE_ENDPOINT="$SEAWEEDFS_ENDPOINT" \
+        --env AWS_ACCESS_KEY_ID="$SEAWEEDFS_KEY_ID" --env AWS_SECRET_ACCESS_KEY="$SEAWEEDFS_SECRET" \
+        --env KAFKA_REMOTE_LOG_MANAGER_TASK_INTERVAL_MS=1000 $IMAGE >/dev/null
+    await_ready $node
+    podman exec $node seedlog topic create orders -p 1 -c remote.storage.enable=true -c local.retention.ms=1000
+    echo hello | client -P -t orders
+    eventually "the record leaves the disk" has_logged $node 'are now read from the object store'
+    [[ $(records) == hello ]] || fail "the record was not read from the store: $(podman logs $node 2>&1)"
+    remove
+    seaweedfs_kill "$work/store"
+}
+
 bad_volumes() {
     install -d -m 777 "$work/data"
     # A read-only volume.
@@ -152,8 +176,8 @@ taken_port() {
 }
 
 checks=("$@")
-(($# > 0)) || checks=(size no_variables first_record restricted apache_variables bitnami_variables bad_volumes full_volume
-    taken_port)
+(($# > 0)) || checks=(size no_variables first_record restricted apache_variables bitnami_variables tiering bad_volumes
+    full_volume taken_port)
 for name in "${checks[@]}"; do
     $name
     echo "ok: $name"
