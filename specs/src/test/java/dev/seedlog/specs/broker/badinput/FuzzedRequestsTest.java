@@ -61,6 +61,8 @@ class FuzzedRequestsTest extends SingleNodeTest {
     /** The serial collector frees all memory in every fourth collection only. */
     private static final int COLLECTIONS = 4;
     private static final String TOPIC = "orders";
+    /** The strings in the requests. Each of them can become the name of a topic. */
+    private static final List<String> NAMES = List.of(TOPIC, "group", "alice", "PLAIN", "1");
     /** The correlation id of the requests that log a client in. */
     private static final int LOGIN = -1;
 
@@ -81,6 +83,8 @@ class FuzzedRequestsTest extends SingleNodeTest {
     @ParameterizedTest
     @MethodSource("worlds")
     void randomRequestsDoNotHarmTheNode(int seed) {
+        // Some DeleteRecords requests of the administrator are valid.
+        NAMES.forEach(cluster::allowDeleteRecords);
         assertUnharmed(new Fuzzer(seed, "admin", "alice", null));
     }
 
@@ -178,9 +182,9 @@ class FuzzedRequestsTest extends SingleNodeTest {
             Uuid topicId = createTopic(admin, TOPIC).topicId();
             ApiVersionsResponse served = admin.call(Api.API_VERSIONS, 0, ApiVersionsRequest.builder().build(),
                     ApiVersionsResponse::read);
-            List<Object> known = List.of(TOPIC, "group", "alice", "PLAIN", "1", (byte) 0, (byte) 2, (byte) 3, (short) 1,
-                    (short) -1, 0, 1, 1000, 0L, 1L, topicId, DataPath.batch(1), "n,,n=alice,r=x".getBytes(
-                            StandardCharsets.UTF_8));
+            List<Object> known = new ArrayList<>(NAMES);
+            known.addAll(List.of((byte) 0, (byte) 2, (byte) 3, (short) 1, (short) -1, 0, 1, 1000, 0L, 1L, topicId,
+                    DataPath.batch(1), "n,,n=alice,r=x".getBytes(StandardCharsets.UTF_8)));
             for (SampleRequests.Sample each : SampleRequests.draw(served, known, random)) {
                 // An administrator can unregister a running broker. As in Kafka, it must be restarted then.
                 if (each.api() != Api.UNREGISTER_BROKER) {
