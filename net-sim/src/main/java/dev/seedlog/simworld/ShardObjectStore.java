@@ -94,6 +94,15 @@ final class ShardObjectStore implements ObjectStore {
         });
     }
 
+    /** Overwrites the bytes after the callback, as the next read of a real store would. */
+    @Override
+    public void read(String key, long position, int maxBytes, StoreDone<BufferSlice> done) {
+        get(key, position, maxBytes, StoreDone.of(content -> {
+            done.onSuccess(BufferSlice.of(content.bytes()));
+            Arrays.fill(content.bytes(), (byte) -1);
+        }, done::onFailure));
+    }
+
     private byte[] damage(byte[] range, StoreExchange<ObjectContent> exchange) {
         if (exchange.isHitBy(StoreFault.SHORT_READ)) {
             return Arrays.copyOf(range, store.random().nextInt(range.length));
