@@ -39,7 +39,7 @@ public final class UserBudget {
         this.share = share;
     }
 
-    /** This shard has begun or ceased to lead a partition, and now leads so many. */
+    /** Sets the number of partitions that this shard leads. Each call counts as a failover. */
     public void leads(int count) {
         partitions = count;
         failovers++;

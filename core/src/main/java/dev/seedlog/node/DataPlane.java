@@ -88,10 +88,10 @@ final class DataPlane {
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
     }
 
-    /** An estimate of the heap that the replicas, their producer ids and their remote records take. */
+    /** An estimate of the memory that the replicas, their producer ids and their remote records take. */
     long stateBytes() {
         List<ProducerStates> ofLogs = producerStates();
-        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs) + tiers.heapBytes();
+        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs) + tiers.memoryBytes();
     }
 
     /** The shard's part of the broker's set-aside bytes. */

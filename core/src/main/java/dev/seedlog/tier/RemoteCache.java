@@ -43,7 +43,7 @@ final class RemoteCache<T> {
     private static final int ENTRY_BYTES = 256;
     /** Each entry counts for at least this part of the limit, because some operations visit them all. */
     private static final int MAX_ENTRIES = 2_048;
-    /** So many may exceed the limit: a search by timestamp may need the first one of the log, and a later one. */
+    /** The cache holds this many entries even above its limit, because a search by timestamp may need two. */
     private static final int MIN_ENTRIES = 2;
 
     private final ShardEnv env;

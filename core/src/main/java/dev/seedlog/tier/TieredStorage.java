@@ -157,8 +157,8 @@ public final class TieredStorage {
         }
     }
 
-    /** The memory that the cache and the running uploads take. */
-    public long heapBytes() {
+    /** The memory that the cache and the running uploads take, on and off the heap. */
+    public long memoryBytes() {
         return context.indexes.usedBytes() + context.chunks.usedBytes() + context.chunkBuffers.freeBytes()
                 + (long) context.uploads.used() * context.settings.partBytes(context.store);
     }

@@ -79,7 +79,10 @@ public final class ObjectStores {
         return provider;
     }
 
-    /** Drops the queued requests and interrupts the running ones. A caller may then delete a store's directory. */
+    /**
+     * Drops the queued requests and interrupts the running ones. It waits up to two seconds for those that write, so
+     * that a caller can then delete a store's directory.
+     */
     public void stop() {
         for (ThreadPoolExecutor threads : List.of(reads, uploads, writes)) {
             threads.shutdownNow();
