@@ -58,7 +58,7 @@ public interface CompactableLog {
     /** Starts to check the offsets of a segment's batches, from the first one on. */
     BatchSequence sequenceOf(Segment segment);
 
-    /** Durably removes segments from the {@link Manifest} that will be replaced, and allows gaps below an offset. */
+    /** Durably removes segments from the {@link Inventory} that will be replaced, and allows gaps below an offset. */
     void prepareReplacement(List<Segment> replaced, long compactedBelow, DiskDone done);
 
     /** Makes the current recovery point, log start and high watermark durable. */

@@ -109,7 +109,7 @@ final class CompactableStorage implements CompactableLog {
 
     @Override
     public void prepareReplacement(List<Segment> replaced, long compactedBelow, DiskDone done) {
-        storage.flushes.manifest().prepareReplacement(replaced, compactedBelow, done);
+        storage.flushes.inventory().prepareReplacement(replaced, compactedBelow, done);
     }
 
     @Override
@@ -127,7 +127,7 @@ final class CompactableStorage implements CompactableLog {
         log.segments.replace(number, replaced.size(), compacted);
         log.compactedBelow = Math.max(log.compactedBelow, compactedBelow);
         replaced.forEach(storage.retention::remove);
-        storage.flushes.manifest().onReplaced();
+        storage.flushes.inventory().onReplaced();
     }
 
     @Override

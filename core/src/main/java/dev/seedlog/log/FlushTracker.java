@@ -43,7 +43,7 @@ final class FlushTracker {
 
     private final LogState log;
     private final Runnable onFlushed;
-    private final ManifestFile manifest;
+    private final InventoryFile inventory;
     private CheckpointFile epochsFile;
     private final List<Segment> sealed = new ArrayList<>(0);
     private final List<ProducerSnapshot> snapshots = new ArrayList<>(0);
@@ -81,13 +81,13 @@ final class FlushTracker {
     FlushTracker(LogState log, Runnable onFlushed) {
         this.log = log;
         this.onFlushed = onFlushed;
-        this.manifest = new ManifestFile(log);
+        this.inventory = new InventoryFile(log);
         this.epochsFile = newEpochsFile();
         this.flushTimer = log.context.timers().create("log flush", this::request);
     }
 
-    ManifestFile manifest() {
-        return manifest;
+    InventoryFile inventory() {
+        return inventory;
     }
 
     private CheckpointFile newEpochsFile() {
@@ -97,7 +97,7 @@ final class FlushTracker {
     /** The log's directory was renamed. Until the new name is durable, no further record counts as flushed. */
     void onDirectoryRenamed() {
         epochsFile = newEpochsFile();
-        manifest.abandon();
+        inventory.abandon();
         parentChanged = true;
     }
 
@@ -256,7 +256,7 @@ final class FlushTracker {
 
     /** Whether no flush is running, and no small file is being written. */
     boolean isAtRest() {
-        return state == State.IDLE && metadataOperations == 0 && !manifest.isWriting();
+        return state == State.IDLE && metadataOperations == 0 && !inventory.isWriting();
     }
 
     private boolean isDurable() {
@@ -360,7 +360,7 @@ final class FlushTracker {
         } else {
             filesUncertain = false;
             sealed.removeAll(roundSealed);
-            manifest.onFlushed(roundBaseOffset);
+            inventory.onFlushed(roundBaseOffset);
             Invariant.check(roundEndOffset <= log.logEndOffset, "log-flushed-end", log.partition,
                     "flushed up to offset %d, but the log ends at %d", roundEndOffset, log.logEndOffset);
             boolean moved = roundEndOffset > log.flushedEndOffset;
@@ -396,11 +396,11 @@ final class FlushTracker {
             if (!flushedEpochs().equals(writtenEpochs)) {
                 metadataOperations++;
                 epochsFile.write(this::onMetadata);
-                manifest.onChanged();
+                inventory.onChanged();
             }
-            if (manifest.isOutdated()) {
+            if (inventory.isOutdated()) {
                 metadataOperations++;
-                manifest.update(this::onMetadata);
+                inventory.update(this::onMetadata);
             }
         } catch (DiskException e) {
             log.context.health().fail("writing beside " + log.directory, e);
@@ -453,7 +453,7 @@ final class FlushTracker {
             waiting.forEach(Runnable::run);
         }
         boolean more = metadataEndOffset < log.flushedEndOffset || metadataTruncations != log.truncations
-                || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.flushedEndOffset || manifest.isOutdated();
+                || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.flushedEndOffset || inventory.isOutdated();
         if (more) {
             writeMetadata();
         } else {
@@ -470,7 +470,7 @@ final class FlushTracker {
         }
         onClosed = closed;
         held = false;
-        manifest.onClosing();
+        inventory.onClosing();
         request();
     }
 
@@ -492,7 +492,7 @@ final class FlushTracker {
         endRolls();
         flushTimer.stop();
         epochsFile.abandon();
-        manifest.abandon();
+        inventory.abandon();
         replacements.forEach(FileReplacement::abandon);
     }
 }

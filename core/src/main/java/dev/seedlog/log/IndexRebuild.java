@@ -143,7 +143,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
         log.context.probes().hit("log.scrub.indexes-rebuilt");
         requireNonNull(replay).missing().forEach(storage.flushes::keep);
         storage.flushes.onDirectoryChanged();
-        storage.flushes.manifest().onChanged();
+        storage.flushes.inventory().onChanged();
         storage.flushes.request();
         log.damage.onIndexesRebuilt();
     }

@@ -82,7 +82,7 @@ public final class LogCopy {
         }
         LogState from = log.state();
         if (target.gapsBelow < from.gapsBelow) {
-            if (!copy.flushes().manifest().isWriting()) {
+            if (!copy.flushes().inventory().isWriting()) {
                 copy.allowGapsBelow(from.gapsBelow);
             }
             return 0;

@@ -31,10 +31,10 @@ final class LogState implements LogView {
     ProducerStates producers;
     final SnapshotFiles snapshots;
     final DamagedRanges damage;
-    /** The manifest in its file, or in its write that began last; null if it is not known. */
-    @Nullable Manifest manifest = Manifest.EMPTY;
+    /** The inventory in its file, or in its write that began last; null if it is not known. */
+    @Nullable Inventory inventory = Inventory.EMPTY;
     /** The checksum of the leader epochs in their file, or in its write that began last. */
-    long epochsChecksum = Manifest.NO_CHECKSUM;
+    long epochsChecksum = Inventory.NO_CHECKSUM;
     /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
     Uuid topicId;
     LogConfig config;
@@ -82,7 +82,7 @@ final class LogState implements LogView {
     LogState(LogLocation location, RecoveredState recovered, LogConfig config) {
         this(location, recovered.topicId(), config, recovered.contents());
         RecoveredState.Offsets offsets = recovered.offsets();
-        this.manifest = recovered.manifest();
+        this.inventory = recovered.inventory();
         this.epochsChecksum = recovered.epochsChecksum();
         this.gapsBelow = offsets.gapsBelow();
         this.logStartOffset = offsets.logStartOffset();

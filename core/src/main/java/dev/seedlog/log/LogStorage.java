@@ -58,15 +58,15 @@ final class LogStorage {
     /** See {@link PartitionLog#allowGapsBelow}. */
     void allowGapsBelow(long offset) {
         try {
-            flushes.manifest().allowGapsBelow(offset, failure -> {
+            flushes.inventory().allowGapsBelow(offset, failure -> {
                 if (failure != null) {
-                    state.context.health().fail("writing the manifest of " + state.directory, failure);
+                    state.context.health().fail("writing the inventory of " + state.directory, failure);
                 } else {
                     reportAppendable();
                 }
             });
         } catch (DiskException e) {
-            throw state.context.health().fail("writing the manifest of " + state.directory, e);
+            throw state.context.health().fail("writing the inventory of " + state.directory, e);
         }
     }
 

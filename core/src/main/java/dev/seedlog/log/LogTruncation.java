@@ -29,7 +29,7 @@ final class LogTruncation {
     enum State {
         /** The log can be appended to. */
         NONE,
-        /** The segments are unchanged; checkpoints, the manifest or a copy are being written. Then FLUSHING. */
+        /** The segments are unchanged; checkpoints, the inventory or a copy are being written. Then FLUSHING. */
         LOWERING,
         /** The files are truncated; flushes, producer state and cleaner checkpoint are pending. Then NONE. */
         FLUSHING
@@ -154,7 +154,7 @@ final class LogTruncation {
     }
 
     private void onLowered(long generation, @Nullable DiskException failure) {
-        proceed(generation, failure, () -> flushes.manifest().update(problem -> onUnlisted(generation, problem)));
+        proceed(generation, failure, () -> flushes.inventory().update(problem -> onUnlisted(generation, problem)));
     }
 
     private void onUnlisted(long generation, @Nullable DiskException failure) {
@@ -301,7 +301,7 @@ final class LogTruncation {
             return;
         }
         state = State.NONE;
-        flushes.manifest().onTruncated();
+        flushes.inventory().onTruncated();
         log.damage.refresh();
         onTruncated.run();
     }

@@ -501,7 +501,7 @@ public final class PartitionLog {
         if (gapsBelow >= 0) {
             log.gapsBelow = Math.max(log.gapsBelow, Math.min(gapsBelow, log.logEndOffset));
             storage.retention.skipTo(log.damage.acceptHoles());
-            storage.flushes.manifest().update();
+            storage.flushes.inventory().update();
         }
     }
 
@@ -530,9 +530,9 @@ public final class PartitionLog {
         return log.lowerCleanedOffset(done);
     }
 
-    /** Makes the current {@link Manifest} durable. {@code done} is called at once if it is already. */
-    public void updateManifest(DiskDone done) {
-        storage.flushes.manifest().update(done);
+    /** Makes the current {@link Inventory} durable. {@code done} is called at once if it is already. */
+    public void updateInventory(DiskDone done) {
+        storage.flushes.inventory().update(done);
     }
 
     /** The log as the cleaner sees it. Valid until the log moves to another directory. */

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topicId the topic's id, or {@link Uuid#ZERO} if the directory does not have it
  * @param contents the contents, with at least one segment
- * @param manifest the manifest in its file; null if the file is corrupt or lost
+ * @param inventory the inventory in its file; null if the file is corrupt or lost
  * @param epochsChecksum the checksum of the leader epochs in their file, if recovery has believed them
  */
-public record RecoveredState(Uuid topicId, LogContents contents, @Nullable Manifest manifest, long epochsChecksum,
+public record RecoveredState(Uuid topicId, LogContents contents, @Nullable Inventory inventory, long epochsChecksum,
         Offsets offsets, Unflushed unflushed) {
 
     /**

@@ -91,7 +91,7 @@ final class Retention {
         log.context.probes().report(LOG, deletion);
         log.context.probes().deleted(log.topicId, log.directory, offset);
         // Without its checkpoint, only this copy of the start distinguishes deleted segments from vanished ones.
-        flushes.manifest().update();
+        flushes.inventory().update();
         onStartMoved();
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the topic id, the leader epochs and the manifest of a log with its memory, and writes those that differ. */
+/** Compares the topic id, leader epochs and inventory of a log with its memory, and writes those that differ. */
 final class SmallFileScrub {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SmallFileScrub.class);
@@ -30,12 +30,12 @@ final class SmallFileScrub {
             PartitionMetadata.write(log.context.disk(), log.directory, log.topicId);
             flushes.onCreated();
         }
-        if (log.epochsChecksum != Manifest.NO_CHECKSUM && !new LeaderEpochs().load(log.context, log.directory,
+        if (log.epochsChecksum != Inventory.NO_CHECKSUM && !new LeaderEpochs().load(log.context, log.directory,
                 Long.MAX_VALUE, found -> found == log.epochsChecksum)) {
             damaged.add(LogFileNames.LEADER_EPOCHS);
             flushes.onEpochsDamaged();
         }
-        if (!flushes.manifest().verify()) {
+        if (!flushes.inventory().verify()) {
             damaged.add(LogFileNames.SEGMENTS);
         }
         if (!damaged.isEmpty()) {

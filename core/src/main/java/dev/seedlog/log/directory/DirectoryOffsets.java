@@ -146,7 +146,7 @@ final class DirectoryOffsets {
         boolean known = compactionKnown || !LogKind.of(partition, directory).mayBeCompacted();
         long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.NOT_KNOWN);
         boolean wasKafka = usedByKafka.contains(partition);
-        // Kafka's logs have no manifest. With our recovery point of 0, that would mean a new log, which has no gaps.
+        // Kafka's logs have no inventory. With our recovery point of 0, that would mean a new log, which has no gaps.
         long recoveryPoint = wasKafka && offsets.recoveryPoint() == 0 ? LogOffsets.NOT_KNOWN : offsets.recoveryPoint();
         return new RecoveryHints(recoveryPoint, offsets.logStartOffset(), offsets.highWatermark(),
                 isStartKnown(partition), compactedBelow, pointsAreThere,

@@ -7,7 +7,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.env.event.Subject;
-import dev.seedlog.log.Manifest;
+import dev.seedlog.log.Inventory;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.DamageMarker;
 import dev.seedlog.log.segment.DamagedRange;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Gives up the damaged batches of a stopped replica, on an operator's order. Their offsets become a gap with a reason,
  * so the replica counts as whole, and the other replicas can fetch its log.
  *
- * <p>A segment is replaced only when its damaged bytes are durable elsewhere, and the manifest allows the gap. After a
+ * <p>A segment is replaced only when its damaged bytes are durable elsewhere, and the inventory allows the gap. After a
  * crash, each segment has all its damage or none of it.
  */
 public final class GiveUp {
@@ -87,11 +87,11 @@ public final class GiveUp {
         excisions.forEach(excision -> excision.prepare(ending, written));
         written.forEach(file -> steps.add(next -> file.flush((generation, end, failure) -> next.onDone(failure))));
         steps.add(this::flushDirectory);
-        if (log.manifest != null) {
+        if (log.inventory != null) {
             List<Long> baseOffsets = excisions.stream().map(excision -> excision.segment().baseOffset()).toList();
             long endOffset = ranges().get(ranges().size() - 1).endOffset();
-            Manifest manifest = log.manifest.withGaps(endOffset, baseOffsets);
-            steps.add(next -> manifest.write(log.context.disk(), log.directory(), next));
+            Inventory inventory = log.inventory.withGaps(endOffset, baseOffsets);
+            steps.add(next -> inventory.write(log.context.disk(), log.directory(), next));
         }
         steps.add(next -> {
             close();

@@ -3,12 +3,12 @@ package dev.seedlog.log.recovery;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.DamagedRanges;
+import dev.seedlog.log.Inventory;
 import dev.seedlog.log.LeaderEpochs;
 import dev.seedlog.log.LogContents;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.LogView;
-import dev.seedlog.log.Manifest;
 import dev.seedlog.log.RecoveredState;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.SnapshotFiles;
@@ -36,8 +36,8 @@ final class LogDraft implements LogView {
     final DamagedRanges damage;
     Uuid topicId = Uuid.ZERO;
     /** Null if it is lost, or older than Kafka's work. Then nothing is known about gaps and checksums. */
-    @Nullable Manifest manifest;
-    long epochsChecksum = Manifest.NO_CHECKSUM;
+    @Nullable Inventory inventory;
+    long epochsChecksum = Inventory.NO_CHECKSUM;
     /** The leader epochs of the records below this offset have matched their checksum. */
     long epochsCheckedBelow;
     long gapsBelow = Long.MAX_VALUE;
@@ -96,14 +96,14 @@ final class LogDraft implements LogView {
                 : epochs.epochOf(offset);
     }
 
-    /** The summary of a segment in the manifest; null if there is none. */
+    /** The summary of a segment in the inventory; null if there is none. */
     @Nullable SegmentSummary summaryOf(Segment segment) {
-        return manifest == null ? null : manifest.summaryOf(segment.baseOffset());
+        return inventory == null ? null : inventory.summaryOf(segment.baseOffset());
     }
 
     RecoveredState toState(long recoveryPoint, RecoveredState.Unflushed unflushed) {
         RecoveredState.Offsets offsets = new RecoveredState.Offsets(logStartOffset, compactedBelow,
                 Math.min(gapsBelow, logEndOffset), highWatermark, recoveryPoint, logEndOffset);
-        return new RecoveredState(topicId, contents, manifest, epochsChecksum, offsets, unflushed);
+        return new RecoveredState(topicId, contents, inventory, epochsChecksum, offsets, unflushed);
     }
 }

@@ -2,8 +2,8 @@ package dev.seedlog.log.recovery;
 
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.event.RecoveryEvent;
+import dev.seedlog.log.Inventory;
 import dev.seedlog.log.LeaderEpochs;
-import dev.seedlog.log.Manifest;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.segment.Segment;
@@ -58,7 +58,7 @@ final class LogListing {
         }
         missing.foundTruncationMarker(changes.isTruncationMarked());
         baseOffsets.sort(null);
-        readManifest(entries.stream().anyMatch(entry -> entry.name().equals(LogFileNames.SEGMENTS)));
+        readInventory(entries.stream().anyMatch(entry -> entry.name().equals(LogFileNames.SEGMENTS)));
         log.topicId = PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory);
         if (baseOffsets.isEmpty() || log.topicId.isZero()) {
             missing.foundEmptied();
@@ -77,19 +77,19 @@ final class LogListing {
         trustsAll = clean && untrustedFrom == Long.MAX_VALUE;
     }
 
-    /** A log has a manifest before it has a recovery point or a gap. Kafka does not keep it up to date. */
-    private void readManifest(boolean exists) {
+    /** A log has an inventory before it has a recovery point or a gap. Kafka does not keep it up to date. */
+    private void readInventory(boolean exists) {
         if (hints.lastRun().wasKafka()) {
             if (exists) {
                 log.context.disk().delete(log.directory + "/" + LogFileNames.SEGMENTS);
                 changes.onDirectoryChanged();
             }
         } else if (exists || hints.recoveryPoint() == 0) {
-            log.manifest = exists ? Manifest.read(log.context.disk(), log.directory) : Manifest.EMPTY;
+            log.inventory = exists ? Inventory.read(log.context.disk(), log.directory) : Inventory.EMPTY;
         }
-        if (log.manifest != null) {
-            log.gapsBelow = Math.max(log.manifest.gapsBelow(), hints.knownCompactedBelow());
-            log.manifest.segments().forEach(listed -> missingSegments.expect(listed.baseOffset()));
+        if (log.inventory != null) {
+            log.gapsBelow = Math.max(log.inventory.gapsBelow(), hints.knownCompactedBelow());
+            log.inventory.segments().forEach(listed -> missingSegments.expect(listed.baseOffset()));
         } else if (!log.kind.mayBeCompacted()) {
             log.gapsBelow = 0;
         }
@@ -97,14 +97,14 @@ final class LogListing {
 
     /** Returns false if the leader epochs must be rebuilt from the batches. */
     private boolean loadEpochs() {
-        Manifest manifest = log.manifest;
-        // A manifest that lacks a flushed segment is an old one, and so are the epochs that match it.
-        boolean isCurrent = manifest != null && baseOffsets.stream().skip(1)
-                .noneMatch(base -> base > manifest.lastBaseOffset() && base < hints.recoveryPoint());
+        Inventory inventory = log.inventory;
+        // An inventory that lacks a flushed segment is an old one, and so are the epochs that match it.
+        boolean isCurrent = inventory != null && baseOffsets.stream().skip(1)
+                .noneMatch(base -> base > inventory.lastBaseOffset() && base < hints.recoveryPoint());
         // If the log start is unknown, records may be served again after their epochs were removed.
         long from = hints.startKnown() || baseOffsets.isEmpty() ? Long.MAX_VALUE : baseOffsets.get(0);
         if (!log.epochs.load(log.context, log.directory, from,
-                checksum -> manifest == null || isCurrent && checksum == manifest.epochsChecksum())) {
+                checksum -> inventory == null || isCurrent && checksum == inventory.epochsChecksum())) {
             return false;
         }
         log.epochsChecksum = LeaderEpochs.checksum(log.epochs.entries());
@@ -127,16 +127,16 @@ final class LogListing {
 
     /**
      * The offset where the log should begin. If retention deleted the first segments, the leader epochs begin at the
-     * remaining ones. Without the checkpoint of the log start, the manifest or the marker of a hole shows a loss.
+     * remaining ones. Without the checkpoint of the log start, the inventory or the marker of a hole shows a loss.
      */
     private long expectedStart(long firstBaseOffset) {
         boolean wasDeleted = log.epochs.beginFrom(firstBaseOffset);
         if (hints.startKnown()) {
             return wasDeleted ? firstBaseOffset : hints.logStartOffset();
         }
-        Manifest manifest = log.manifest;
-        long listedStart = wasDeleted || manifest == null || manifest.segments().isEmpty() ? firstBaseOffset
-                : Math.max(manifest.startOffset(), hints.logStartOffset());
+        Inventory inventory = log.inventory;
+        long listedStart = wasDeleted || inventory == null || inventory.segments().isEmpty() ? firstBaseOffset
+                : Math.max(inventory.startOffset(), hints.logStartOffset());
         return Math.min(listedStart, damage.firstMarkedHole());
     }
 

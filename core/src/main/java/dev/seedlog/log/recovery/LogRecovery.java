@@ -229,8 +229,8 @@ public final class LogRecovery {
             segments.replaceAllByEmpty();
         }
         log.logStartOffset = Math.max(log.logStartOffset, missingSegments.startOffset());
-        if (!hints.startKnown() && log.manifest != null) {
-            log.logStartOffset = Math.max(log.logStartOffset, Math.min(log.manifest.startOffset(), log.logEndOffset));
+        if (!hints.startKnown() && log.inventory != null) {
+            log.logStartOffset = Math.max(log.logStartOffset, Math.min(log.inventory.startOffset(), log.logEndOffset));
         }
         log.highWatermark = Math.max(log.logStartOffset, Math.min(hints.highWatermark(), log.logEndOffset));
         log.compactedBelow = hints.maybeCompactedBelow(log);
@@ -286,10 +286,10 @@ public final class LogRecovery {
             flushing++;
             log.epochs.store(log.context, log.directory, this::onFlushed);
         }
-        if ((changes.isTruncationMarked() || damage.hasMarkers()) && log.manifest != null) {
-            // The manifest must not describe segments that get other records from now on, or other epochs.
+        if ((changes.isTruncationMarked() || damage.hasMarkers()) && log.inventory != null) {
+            // The inventory must not describe segments that get other records from now on, or other epochs.
             flushing++;
-            loaded.updateManifest(this::onFlushed);
+            loaded.updateInventory(this::onFlushed);
         }
         if (changes.isDirectoryChanged()) {
             flushing++;

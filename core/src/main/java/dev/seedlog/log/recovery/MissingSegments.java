@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the segments that have vanished from a log, or have lost batches. The log start offset or the {@link Manifest}
+ * Finds the segments that have vanished from a log, or have lost batches. The log start offset or the {@link Inventory}
  * shows them, and so does a gap between two segments that neither a compaction nor a power failure explains.
  */
 final class MissingSegments {
@@ -50,7 +50,7 @@ final class MissingSegments {
 
     /** The offset below which a gap between two segments has a reason. */
     long gapsBelow() {
-        return log.manifest != null ? log.gapsBelow : log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
+        return log.inventory != null ? log.gapsBelow : log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
     }
 
     /** Notes that the log should begin at this offset, before its first segment. Only a repair brings that back. */
@@ -116,7 +116,7 @@ final class MissingSegments {
                 missing.vanished();
             }
         } else if (segment.baseOffset() < log.gapsBelow && summary != null
-                && segment.baseOffset() < requireNonNull(log.manifest).lastBaseOffset()
+                && segment.baseOffset() < requireNonNull(log.inventory).lastBaseOffset()
                 && segment.contradicts(summary)) {
             onHole(segment.baseOffset(), nextBase, "the segment has other batches than it had");
         } else if (nextBase > gapsBelow() && segment.readNextOffset() >= 0) {

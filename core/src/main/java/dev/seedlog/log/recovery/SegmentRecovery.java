@@ -78,7 +78,7 @@ final class SegmentRecovery {
                     indexedAside.add(segment);
                 }
             }
-            if (!isTrusted || log.manifest != null && !segment.indexes().isChecked()) {
+            if (!isTrusted || log.inventory != null && !segment.indexes().isChecked()) {
                 missingSegments.onUnconfirmed(segment);
             }
         }

@@ -4,11 +4,11 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.log.Inventory;
 import dev.seedlog.log.LogContents;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.LogLocation;
 import dev.seedlog.log.LogView;
-import dev.seedlog.log.Manifest;
 import dev.seedlog.log.SegmentVerification;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.DamageMarker;
@@ -32,7 +32,7 @@ final class StoppedLog implements LogView {
     final LogContents contents;
     final List<DamageMarker> markers;
     /** Null if it is lost. Then recovery accepts any gap. */
-    final @Nullable Manifest manifest;
+    final @Nullable Inventory inventory;
     private final String directory;
     private final List<String> names;
 
@@ -45,7 +45,7 @@ final class StoppedLog implements LogView {
         this.contents = LogContents.empty(location);
         this.names = env.disk().list(directory).stream().map(DirectoryEntry::name).sorted().toList();
         this.markers = names.stream().map(DamageMarker::of).filter(Objects::nonNull).toList();
-        this.manifest = Manifest.read(env.disk(), directory);
+        this.inventory = Inventory.read(env.disk(), directory);
     }
 
     /** Whether a compaction was replacing segments, so that only recovery can tell which ones count. */
@@ -57,7 +57,7 @@ final class StoppedLog implements LogView {
     void findDamage() {
         contents.damage().track(this);
         contents.epochs().load(context, directory, Long.MAX_VALUE,
-                checksum -> manifest == null || checksum == manifest.epochsChecksum());
+                checksum -> inventory == null || checksum == inventory.epochsChecksum());
         for (String name : names) {
             long offset = LogFileNames.offsetOf(name);
             if (offset >= 0 && LogFileNames.isFile(name, offset, LogFileNames.LOG)) {
@@ -95,7 +95,7 @@ final class StoppedLog implements LogView {
 
     @Override
     public long logStartOffset() {
-        return manifest == null ? 0 : manifest.startOffset();
+        return inventory == null ? 0 : inventory.startOffset();
     }
 
     @Override
@@ -111,7 +111,7 @@ final class StoppedLog implements LogView {
 
     @Override
     public long gapsBelow() {
-        return manifest == null ? Long.MAX_VALUE : manifest.gapsBelow();
+        return inventory == null ? Long.MAX_VALUE : inventory.gapsBelow();
     }
 
     /** The file of the leader epochs may be older than the last batches. */

@@ -34,7 +34,7 @@ public final class Segment {
     private long createdMs;
     private int sizeBytes;
     private long offsetsChecksum = SegmentSummary.EMPTY;
-    /** The summary from which the batches differ. The manifest keeps it until they are repaired or given up. */
+    /** The summary from which the batches differ. The inventory keeps it until they are repaired or given up. */
     private @Nullable SegmentSummary contradicted;
     private long firstBatchTimestampMs = RecordBatch.NO_TIMESTAMP;
     private boolean firstBatchTimestampKnown;

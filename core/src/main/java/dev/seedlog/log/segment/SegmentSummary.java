@@ -3,7 +3,7 @@ package dev.seedlog.log.segment;
 import dev.seedlog.record.RecordBatch;
 
 /**
- * The facts about a sealed segment against which its files are checked. The log's manifest stores them.
+ * The facts about a sealed segment against which its files are checked. The log's inventory stores them.
  *
  * @param sizeBytes the size of the file of batches
  * @param offsetsChecksum covers the base offsets and leader epochs of the batches, which their own checksums leave out;

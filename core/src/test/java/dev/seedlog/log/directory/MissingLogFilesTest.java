@@ -94,7 +94,7 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
 
     /** The same seed: the first start after the loss had no checkpoint and no leader epochs. */
     @Test
-    void theManifestShowsAVanishedFirstSegment() {
+    void theInventoryShowsAVanishedFirstSegment() {
         String log = writtenAndFlushed().directory();
         world.directory.checkpoint(failure -> {});
         world.turns(5);

@@ -210,7 +210,7 @@ class DamagedReplicasTest {
         assertEquals(original.length - SEGMENT_BATCHES * batchBytes, setAsideBytes(1));
     }
 
-    /** The hole is known from its marker at the second start, because the manifest of the segments has changed. */
+    /** The hole is known from its marker at the second start, because the inventory of the segments has changed. */
     @Test
     void aLeaderWithAHoleSkipsNoRecords() {
         cluster.allowDataLoss().allowUnavailable("orders");

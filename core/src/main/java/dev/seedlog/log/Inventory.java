@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
  * @param epochsChecksum the checksum of the leader epochs in their file, or {@link #NO_CHECKSUM}
  * @param segments the flushed segments, in ascending order. Only a clean shutdown gives the last one a summary
  */
-public record Manifest(long startOffset, long gapsBelow, long epochsChecksum, List<Listed> segments) {
+public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, List<Listed> segments) {
 
     /** The leader epochs have no file, or one that is not to be believed. */
     public static final long NO_CHECKSUM = -1;
-    /** The manifest of a log that was never flushed. It needs no file. */
-    public static final Manifest EMPTY = new Manifest(0, 0, NO_CHECKSUM, List.of());
+    /** The inventory of a log that was never flushed. It needs no file. */
+    public static final Inventory EMPTY = new Inventory(0, 0, NO_CHECKSUM, List.of());
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Manifest.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(Inventory.class);
     private static final List<String> HEAD = List.of("start.offset", "gaps.below", "leader.epochs");
     private static final String NO_SUMMARY = "-";
     private static final int FIELDS = 2;
@@ -45,7 +45,7 @@ public record Manifest(long startOffset, long gapsBelow, long epochsChecksum, Li
     }
 
     /** Reads the file in a partition's directory; null if it is missing or corrupt. */
-    public static @Nullable Manifest read(Disk disk, String directory) {
+    public static @Nullable Inventory read(Disk disk, String directory) {
         String path = directory + "/" + LogFileNames.SEGMENTS;
         try {
             byte[] bytes = SmallFiles.read(disk, path);
@@ -56,7 +56,7 @@ public record Manifest(long startOffset, long gapsBelow, long epochsChecksum, Li
         }
     }
 
-    private static Manifest decode(String path, byte[] bytes) {
+    private static Inventory decode(String path, byte[] bytes) {
         List<String[]> entries = CheckpointText.decode(path, bytes, FIELDS);
         if (!CheckpointText.hasChecksum(bytes)
                 || !entries.stream().limit(HEAD.size()).map(fields -> fields[0]).toList().equals(HEAD)) {
@@ -67,7 +67,7 @@ public record Manifest(long startOffset, long gapsBelow, long epochsChecksum, Li
         List<Listed> segments = entries.stream().skip(HEAD.size())
                 .map(fields -> new Listed(CheckpointText.number(path, fields[0]), decodeSummary(path, fields[1])))
                 .toList();
-        return new Manifest(head.next(), head.next(), head.next(), segments);
+        return new Inventory(head.next(), head.next(), head.next(), segments);
     }
 
     private static @Nullable SegmentSummary decodeSummary(String path, String text) {
@@ -83,9 +83,9 @@ public record Manifest(long startOffset, long gapsBelow, long epochsChecksum, Li
                 next.next(), next.next());
     }
 
-    /** This manifest with gaps allowed below an offset, and without the summaries of the segments that get them. */
-    public Manifest withGaps(long belowOffset, List<Long> baseOffsets) {
-        return new Manifest(startOffset, Math.max(gapsBelow, belowOffset), epochsChecksum, segments.stream()
+    /** This inventory with gaps allowed below an offset, and without the summaries of the segments that get them. */
+    public Inventory withGaps(long belowOffset, List<Long> baseOffsets) {
+        return new Inventory(startOffset, Math.max(gapsBelow, belowOffset), epochsChecksum, segments.stream()
                 .map(each -> baseOffsets.contains(each.baseOffset) ? new Listed(each.baseOffset, null) : each)
                 .toList());
     }

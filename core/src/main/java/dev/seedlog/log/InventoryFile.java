@@ -12,10 +12,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link Manifest} of a log up to date. A segment is listed once its name is flushed, and has a summary once
+ * Keeps the {@link Inventory} of a log up to date. A segment is listed once its name is flushed, and has a summary once
  * it is sealed and flushed. Both end before a truncation or a compaction changes the segment.
  */
-final class ManifestFile {
+final class InventoryFile {
 
     private final LogState log;
     private @Nullable CheckpointFile file;
@@ -30,7 +30,7 @@ final class ManifestFile {
     private List<Segment> replaced = List.of();
     private long requestedGapsBelow;
 
-    ManifestFile(LogState log) {
+    InventoryFile(LogState log) {
         this.log = log;
     }
 
@@ -103,7 +103,7 @@ final class ManifestFile {
 
     private void onUpdated(@Nullable DiskException failure) {
         if (failure != null) {
-            log.context.health().fail("writing the manifest of " + log.directory, failure);
+            log.context.health().fail("writing the inventory of " + log.directory, failure);
         }
     }
 
@@ -111,7 +111,7 @@ final class ManifestFile {
     void update(DiskDone done) {
         lastFlushed = log.segments.get(lastFlushedNumber());
         changed = false;
-        if (writes == 0 && current().equals(log.manifest)) {
+        if (writes == 0 && current().equals(log.inventory)) {
             done.onDone(null);
             return;
         }
@@ -125,8 +125,8 @@ final class ManifestFile {
         });
     }
 
-    private Manifest current() {
-        List<Manifest.Listed> listed = new ArrayList<>();
+    private Inventory current() {
+        List<Inventory.Listed> listed = new ArrayList<>();
         int last = lastFlushedNumber();
         for (int number = 0; number <= last; number++) {
             Segment segment = log.segments.get(number);
@@ -135,26 +135,26 @@ final class ManifestFile {
             SegmentSummary summary = isSealed && replacedAt < 0 ? segment.summary() : null;
             // The log start offset stands for the first segment.
             if (replacedAt <= 0 && (number > 0 || summary != null)) {
-                listed.add(new Manifest.Listed(segment.baseOffset(), summary));
+                listed.add(new Inventory.Listed(segment.baseOffset(), summary));
             }
         }
-        return new Manifest(log.logStartOffset, Math.max(log.gapsBelow, requestedGapsBelow), log.epochsChecksum,
+        return new Inventory(log.logStartOffset, Math.max(log.gapsBelow, requestedGapsBelow), log.epochsChecksum,
                 listed);
     }
 
     private byte[] encode() {
-        log.manifest = current();
-        return log.manifest.encode();
+        log.inventory = current();
+        return log.inventory.encode();
     }
 
     /** Reads the file, and returns whether it has what was written last. If not, the next update writes it again. */
     boolean verify() {
-        Manifest found = Manifest.read(log.context.disk(), log.directory);
-        if (writes > 0 || log.manifest == null
-                || Objects.requireNonNullElse(found, Manifest.EMPTY).equals(log.manifest)) {
+        Inventory found = Inventory.read(log.context.disk(), log.directory);
+        if (writes > 0 || log.inventory == null
+                || Objects.requireNonNullElse(found, Inventory.EMPTY).equals(log.inventory)) {
             return true;
         }
-        log.manifest = null;
+        log.inventory = null;
         changed = true;
         return false;
     }
