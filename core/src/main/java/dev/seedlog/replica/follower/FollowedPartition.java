@@ -1,5 +1,7 @@
 package dev.seedlog.replica.follower;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
@@ -7,7 +9,6 @@ import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.RangeRepair;
 import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.producer.ProducerSnapshot;
@@ -21,10 +22,16 @@ import org.slf4j.LoggerFactory;
  * A partition that this broker follows, in one leader epoch. It appends what the leader sends and truncates what
  * diverges.
  *
- * <p>Invariants: the fetch offset is the log end offset, and everything before it is held by this replica. So there is
- * no fetch during a truncation, nor, with flushed acknowledgements, before the log is flushed. The log is only
- * truncated to offsets from the current leader, never to this broker's own high watermark. A log with damage is fetched
- * at its first damaged range instead ({@link FollowerRepair}), unless that {@linkplain #deferRepair is deferred}.
+ * <p>A fetch is also an acknowledgement: the leader takes its offset as proof that this replica holds all earlier
+ * records. So the partition is not fetched while a crash could undo a change of its log; each such wait is a
+ * {@link PartitionFetchState}. With flushed acknowledgements, a fetch also waits for the flush of the last append.
+ *
+ * <p>For example, a former leader has records of epoch 3 up to offset 12, and fetches there. The new leader responds
+ * that epoch 3 ends at 10. The partition is TRUNCATING until that end is durable, and then fetches at 10. A log with
+ * leader epochs is never truncated to its own high watermark, which may be behind the committed records (KIP-101).
+ *
+ * <p>{@link FetchedBatches} decides which batches of a response are valid. While a {@link FollowerRepair} is active, it
+ * chooses the fetch offset and gets these batches instead of the log.
  */
 public final class FollowedPartition {
 
@@ -36,28 +43,19 @@ public final class FollowedPartition {
     private final int leaderEpoch;
     private final boolean beganInSync;
     private final BatchCursor cursor = new BatchCursor();
+    private final FollowerRepair repair;
     private PartitionFetchState state = PartitionFetchState.FETCHING;
-    private @Nullable BufferSlice appendAfterTruncation;
-    /** The state with which an emptied log continues, until it is durable. */
+    /** In RESTARTING_AT_BATCH, the batches with which the log will start. */
+    private @Nullable BufferSlice restartBatches;
+    /** In RESTARTING_AT_SNAPSHOT, the producers with which the log will start. */
     private @Nullable ProducerSnapshot restartProducers;
-    private boolean isInstallingProducers;
-    /** Null unless the log has damage. */
-    private @Nullable FollowerRepair repair;
-    /** The repair that has failed at the leader's damage, until the leader responds to it without an error. */
-    private @Nullable FollowerRepair deferredRepair;
+    /** In BACKING_OFF, the end of the wait. */
+    private long retryAtNanos;
     private long leaderHighWatermark = UNKNOWN;
     private long leaderStartOffset = UNKNOWN;
-    /** The records below this offset are in the object store. It is only known during a repair. */
-    private long leaderLocalStartOffset = UNKNOWN;
-    /** The offsets that the leader has for this partition, if it is in the fetch session. */
-    private boolean inSession;
-    private long sessionOffset;
-    private int sessionLastEpoch;
-    private long sessionHighWatermark;
-    private long sessionStartOffset;
-    private long retryAtNanos;
+    /** Null unless the partition is in the fetch session. */
+    private @Nullable SessionPosition sessionPosition;
     private boolean throttled;
-    private boolean gapped;
 
     /**
      * Starts to follow the leader of an epoch. Queued appends must have been written.
@@ -69,6 +67,7 @@ public final class FollowedPartition {
         this.topicId = topicId;
         this.log = log;
         this.leaderEpoch = leaderEpoch;
+        this.repair = new FollowerRepair(log);
         if (!log.isAppendable()) {
             state = PartitionFetchState.TRUNCATING;
         } else if (log.leaderEpochs().latestEpoch() < 0 && log.logEndOffset() > log.highWatermark()) {
@@ -78,50 +77,17 @@ public final class FollowedPartition {
             // Removes the epochs in which this broker was the leader and appended nothing.
             log.truncateTo(log.logEndOffset());
         }
-        beginRepair();
+        repair.restart();
         flushIfItCounts();
     }
 
-    private void beginRepair() {
-        deferredRepair = null;
-        RangeRepair first = RangeRepair.ofFirstRange(log);
-        repair = first == null ? null : new FollowerRepair(log, first);
-    }
-
-    /**
-     * Continues at the log end, because the leader cannot read what the repair needs, and knows no whole ISR member.
-     * The replica then rejoins the ISR with its damage, so that the partition stays writable.
-     *
-     * @return false if there is no repair, the log is not compacted, or it lacks more than damaged batches
-     */
-    boolean deferRepair() {
-        if (repair == null || !log.config().compacts() || !log.damage().isOnlyOfBytes()) {
-            return false;
-        }
-        deferredRepair = repair;
-        repair = null;
-        return true;
-    }
-
-    /** Repeats the fetch at which a deferred repair has failed. The replica stays in the ISR if it fails again. */
-    void retryRepair() {
-        if (deferredRepair != null && state == PartitionFetchState.FETCHING) {
-            repair = deferredRepair;
-        }
-    }
-
-    boolean isRepairDeferred() {
-        return deferredRepair != null;
-    }
-
-    /** The repair of the log's damage; null without damage, and if it is deferred. */
-    @Nullable FollowerRepair repair() {
+    FollowerRepair repair() {
         return repair;
     }
 
     /** The offset of the next fetch. */
     long fetchOffset() {
-        return repair == null ? log.logEndOffset() : repair.fetchOffset();
+        return repair.isActive() ? repair.fetchOffset() : log.logEndOffset();
     }
 
     private void flushIfItCounts() {
@@ -157,15 +123,21 @@ public final class FollowedPartition {
         state = next;
     }
 
-    /** Whether the partition can be fetched. */
-    boolean isReady() {
-        return state == PartitionFetchState.FETCHING && !throttled && !isFlushing()
-                && (repair == null || repair.isFetching());
+    /** A disk error takes the directory offline within the call that meets it, and that fails this partition. */
+    private void becomeUnlessFailed(PartitionFetchState next) {
+        if (state != PartitionFetchState.FAILED) {
+            become(next);
+        }
     }
 
-    /** Whether the partition waits for a flush or a truncation. */
+    /** Whether the partition can be fetched. */
+    boolean isReady() {
+        return state == PartitionFetchState.FETCHING && !throttled && !isFlushing() && !repair.isWaitingForLog();
+    }
+
+    /** Whether the partition waits for the local disk. */
     boolean isAtDisk() {
-        return state == PartitionFetchState.TRUNCATING || state == PartitionFetchState.FETCHING && isFlushing();
+        return state.isAtDisk() || state == PartitionFetchState.FETCHING && isFlushing();
     }
 
     /** Whether the replication throttle excludes the partition from fetches. */
@@ -197,35 +169,31 @@ public final class FollowedPartition {
 
     /** The epoch of the record before the fetch offset, or -1. A repair at the log start names the first epoch. */
     int lastEpoch() {
-        return repair == null ? log.leaderEpochs().latestEpoch()
-                : log.leaderEpochs().epochOf(Math.max(fetchOffset() - 1, log.logStartOffset()));
+        return repair.isActive() ? log.leaderEpochs().epochOf(Math.max(fetchOffset() - 1, log.logStartOffset()))
+                : log.leaderEpochs().latestEpoch();
     }
 
-    boolean inSession() {
-        return inSession;
+    private SessionPosition position() {
+        return new SessionPosition(fetchOffset(), lastEpoch(), log.highWatermark(), log.logStartOffset());
     }
 
     /** Whether the leader's offsets for this partition are outdated. */
     boolean movedInSession() {
-        return !inSession || sessionOffset != fetchOffset() || sessionLastEpoch != lastEpoch()
-                || sessionHighWatermark != log.highWatermark() || sessionStartOffset != log.logStartOffset();
+        return !position().equals(sessionPosition);
     }
 
     void setInSession() {
-        inSession = true;
-        sessionOffset = fetchOffset();
-        sessionLastEpoch = lastEpoch();
-        sessionHighWatermark = log.highWatermark();
-        sessionStartOffset = log.logStartOffset();
+        sessionPosition = position();
     }
 
     void outOfSession() {
-        inSession = false;
+        sessionPosition = null;
     }
 
     /** Whether the response to the current fetch continues this log. */
     boolean isServedBySession() {
-        return inSession && state == PartitionFetchState.FETCHING && sessionOffset == fetchOffset();
+        return state == PartitionFetchState.FETCHING && sessionPosition != null
+                && sessionPosition.fetchOffset() == fetchOffset();
     }
 
     long retryAtNanos() {
@@ -241,62 +209,29 @@ public final class FollowedPartition {
      * Queues fetched batches, which the end of the turn writes. {@link #setLeaderOffsets} has the offsets of
      * the same response.
      *
-     * <p>The leader has checked the offset and the epoch of the first batch only. So the batches end before another
-     * epoch, and before a gap without a reason. The next fetch begins there.
-     *
      * @param leaderGapsBelow the offset below which the leader's log has gaps for a reason
-     * @return an error message
+     * @return the reason why the response is rejected; otherwise null
      */
     @Nullable String append(BufferSlice records, long leaderGapsBelow) {
-        int lengthBytes = 0;
-        long end = fetchOffset();
-        long gapsBelow = 0;
-        int epoch = -1;
-        cursor.wrap(records.buffer(), records.offset(), records.lengthBytes());
-        BatchCursor.Step step = cursor.next();
-        for (; step == BatchCursor.Step.BATCH; step = cursor.next()) {
-            RecordBatch batch = cursor.batch();
-            boolean isFirst = lengthBytes == 0;
-            // With a later epoch, the leader has been replaced and follows another broker already.
-            if (batch.partitionLeaderEpoch() > leaderEpoch || !isFirst && batch.partitionLeaderEpoch() != epoch) {
-                break;
-            }
-            if (!batch.isCrcValid() || batch.baseOffset() < (isFirst ? 0 : end) || batch.lastOffsetDelta() < 0
-                    || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < 0) {
-                return "the batch at " + batch.baseOffset() + " is damaged";
-            }
-            if (batch.baseOffset() > Math.max(end, leaderGapsBelow)) {
-                if (isFirst) {
-                    return "it has no offsets from " + end + " to before " + batch.baseOffset();
-                }
-                break;
-            }
-            gapsBelow = batch.baseOffset() > end ? batch.baseOffset() : gapsBelow;
-            epoch = batch.partitionLeaderEpoch();
-            end = batch.nextOffset();
-            lengthBytes += batch.sizeBytes();
+        FetchedBatches valid = FetchedBatches.check(records, fetchOffset(), leaderEpoch, leaderGapsBelow, cursor);
+        if (valid.problem() != null) {
+            return valid.problem();
         }
-        gapped = false;
-        if (step == BatchCursor.Step.CORRUPT) {
-            return cursor.problem();
-        }
-        if (repair != null) {
-            deferredRepair = null;
-            repair.take(records.slice(0, lengthBytes), leaderHighWatermark, leaderGapsBelow);
-        } else if (gapsBelow > log.gapsBelow()) {
-            // Otherwise the next start would take the gap for a loss. The batches are fetched again.
-            become(PartitionFetchState.TRUNCATING);
+        BufferSlice batches = records.slice(0, valid.lengthBytes());
+        if (repair.isActive()) {
+            repair.take(batches, leaderHighWatermark, leaderGapsBelow);
+        } else if (valid.gapsBelow() > log.gapsBelow()) {
+            // Otherwise the next start would take the gap for a loss.
+            become(PartitionFetchState.ALLOWING_GAPS);
             log.allowGapsBelow(leaderGapsBelow);
-        } else if (lengthBytes > 0) {
-            gapped = gapsBelow > 0 && !log.config().compacts();
-            return appendWhole(records.slice(0, lengthBytes));
+        } else if (valid.lengthBytes() > 0) {
+            String problem = appendWhole(batches);
+            if (problem == null && valid.gapsBelow() > 0 && !log.config().compacts()) {
+                log.probes().hit("replica.gap");
+            }
+            return problem;
         }
         return null;
-    }
-
-    /** Whether the last append left a gap in a log without compaction. */
-    boolean isGapped() {
-        return gapped;
     }
 
     private @Nullable String appendWhole(BufferSlice batches) {
@@ -306,9 +241,9 @@ public final class FollowedPartition {
         if (isWithin(first, log.logEndOffset()) && nothingInFront) {
             // This log ends within the first batch, and nothing precedes that batch in the leader's log. So this log
             // has to start with the batch. Its own records belong to a former leader or were deleted.
-            appendAfterTruncation = BufferSlice.of(batches.toByteArray());
+            restartBatches = BufferSlice.of(batches.toByteArray());
             log.truncateFullyAndStartAt(first.baseOffset());
-            become(PartitionFetchState.TRUNCATING);
+            becomeUnlessFailed(PartitionFetchState.RESTARTING_AT_BATCH);
             return null;
         }
         AppendStatus status = log.appendAsFollower(batches.buffer(), batches.offset(), batches.lengthBytes()).status();
@@ -330,10 +265,6 @@ public final class FollowedPartition {
         }
     }
 
-    void setLeaderLocalStart(long offset) {
-        leaderLocalStartOffset = offset;
-    }
-
     /** Whether this log is empty, and lacks the producers of earlier records that the object store has. */
     boolean lacksProducers() {
         return leaderStartOffset < log.logEndOffset() && log.tiers().lacksProducers();
@@ -350,17 +281,17 @@ public final class FollowedPartition {
         log.probes().hit("tier.follower.restarted");
         log.probes().report(LOG, new TierEvent.SkippedUploaded(log.partition(), producers.offset()));
         restartProducers = producers;
-        truncateFullyAndStartAt(producers.offset());
+        log.truncateFullyAndStartAt(producers.offset());
+        becomeUnlessFailed(PartitionFetchState.RESTARTING_AT_SNAPSHOT);
     }
 
     /** Applies the leader's high watermark and log start offset, after the records are written. */
     void applyLeaderOffsets() {
-        // During a repair, the records after the fetch offset may still diverge from the leader's.
-        long committedEnd = repair == null ? leaderHighWatermark : Math.min(leaderHighWatermark, repair.agreedOffset());
+        long committedEnd = Math.min(leaderHighWatermark, repair.maxHighWatermark());
         if (committedEnd > log.highWatermark()) {
             log.highWatermark(committedEnd);
         }
-        long startOffset = Math.max(leaderStartOffset, leaderLocalStartOffset);
+        long startOffset = Math.max(leaderStartOffset, repair.uploadedBelow());
         if (state == PartitionFetchState.FETCHING && startOffset > log.logStartOffset()) {
             log.deleteRecordsBefore(Math.min(startOffset, log.highWatermark()), DeletionCause.START_OF_SOURCE);
         }
@@ -398,39 +329,43 @@ public final class FollowedPartition {
     void truncateTo(long endOffset) {
         PartitionFetchState next =
                 log.truncateTo(endOffset) ? PartitionFetchState.TRUNCATING : PartitionFetchState.FETCHING;
-        if (state != PartitionFetchState.FAILED && state != next) {
-            become(next);
+        if (state != next) {
+            becomeUnlessFailed(next);
         }
     }
 
     /** Removes all records, because the leader's log starts after the end of this one. */
     void truncateFullyAndStartAt(long offset) {
         log.truncateFullyAndStartAt(offset);
-        if (state != PartitionFetchState.FAILED) {
-            become(PartitionFetchState.TRUNCATING);
+        becomeUnlessFailed(PartitionFetchState.TRUNCATING);
+    }
+
+    /** Ends the current wait for the disk: a truncation, or the permission for gaps, is durable. */
+    void onAppendable() {
+        switch (state) {
+            case TRUNCATING, ALLOWING_GAPS -> resumeFetching(BufferSlice.EMPTY);
+            case RESTARTING_AT_BATCH -> {
+                BufferSlice batches = requireNonNull(restartBatches);
+                restartBatches = null;
+                resumeFetching(batches);
+            }
+            case RESTARTING_AT_SNAPSHOT -> {
+                ProducerSnapshot producers = requireNonNull(restartProducers);
+                restartProducers = null;
+                become(PartitionFetchState.INSTALLING_PRODUCERS);
+                log.tiers().installProducers(producers, () -> becomeUnlessFailed(PartitionFetchState.TRUNCATING));
+            }
+            case FETCHING, INSTALLING_PRODUCERS, LOCATING, BACKING_OFF, FAILED -> {
+            }
         }
     }
 
-    /** The truncation, or the permission for gaps, is durable. */
-    void onAppendable() {
-        if (state != PartitionFetchState.TRUNCATING || isInstallingProducers) {
-            return;
-        }
-        if (restartProducers != null) {
-            // With a record but without the snapshot, a restarted broker would not notice what it lacks.
-            isInstallingProducers = true;
-            log.tiers().installProducers(restartProducers, () -> isInstallingProducers = false);
-            restartProducers = null;
-            return;
-        }
+    private void resumeFetching(BufferSlice firstBatches) {
         become(PartitionFetchState.FETCHING);
-        if (deferredRepair == null || repair != null) {
-            beginRepair();
-        }
-        if (appendAfterTruncation != null) {
-            BufferSlice batches = appendAfterTruncation;
-            appendAfterTruncation = null;
-            log.appendAsFollower(batches.buffer(), batches.offset(), batches.lengthBytes());
+        // A truncation may have removed damage.
+        repair.restart();
+        if (firstBatches.lengthBytes() > 0) {
+            log.appendAsFollower(firstBatches.buffer(), firstBatches.offset(), firstBatches.lengthBytes());
         }
         flushIfItCounts();
     }

@@ -5,124 +5,121 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RangeRepair;
-import dev.seedlog.record.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the first damaged range of a follower's log again, in one leader epoch. The follower fetches here instead of
- * at its log end, so the leader does not add it to the ISR.
+ * Owns the repair of a followed log in one leader epoch: it decides whether the follower fetches at its damage or at
+ * its log end. A {@link RangeRefetch} does the work on the damaged range.
  *
- * <p>Usually the leader has the {@link OriginalBatches}, and they replace the damaged bytes. Otherwise the log has
- * to be truncated before the damage. The valid records after it may be the only readable ones, so the follower first
- * reads all of them from the leader, without storing them.
+ * <p>A follower that fetches at its damage stays out of the ISR until it is whole. But the leader may be damaged too,
+ * and know no whole ISR member. The follower of a compacted log then defers the repair and rejoins the ISR, so that the
+ * partition stays writable. Single fetches test later whether the leader has healed.
  */
 final class FollowerRepair {
 
-    /** The steps. A change of the log's damage starts a new repair. */
     private enum State {
-        /** Collects the batches of the range. Then OVERWRITING, or PROBING if they do not fit. */
-        COLLECTING,
-        /** The log writes the batches. */
-        OVERWRITING,
-        /** Reads the records that a truncation would remove. Then REFETCHABLE. */
-        PROBING,
-        /** The leader has sent all committed records that a truncation would remove. */
-        REFETCHABLE
+        /** The log has no range to repair. The follower fetches at the log end. */
+        NONE,
+        /** The follower fetches at the damage. Then DEFERRED, if the leader cannot read the records. */
+        ACTIVE,
+        /** The follower fetches at the log end in spite of the damage. Then RETRYING. */
+        DEFERRED,
+        /** The follower repeats the fetch that has failed. Then ACTIVE, or DEFERRED again. */
+        RETRYING
     }
 
     private final PartitionLog log;
-    private final RangeRepair repair;
-    private State state = State.COLLECTING;
-    private long fetchOffset;
-    private long agreedOffset;
-    private long refetchOffset;
-    private @Nullable OriginalBatches batches;
+    private State state = State.NONE;
+    /** Null in {@link State#NONE} only. */
+    private @Nullable RangeRefetch refetch;
+    private long uploadedBelow = -1;
 
-    FollowerRepair(PartitionLog log, RangeRepair repair) {
+    FollowerRepair(PartitionLog log) {
         this.log = log;
-        this.repair = repair;
-        this.refetchOffset = repair.refetchOffset();
-        if (repair.canOverwrite()) {
-            batches = new OriginalBatches(repair.range(), log.leaderEpochs(), repair.readIfCompacted());
-            fetchOffset = batches.nextOffset();
-        } else {
-            probeFrom(refetchOffset);
+    }
+
+    /** Starts over at the first damaged range, if the log has one. A deferred repair stays deferred. */
+    void restart() {
+        if (state != State.DEFERRED) {
+            RangeRepair first = RangeRepair.ofFirstRange(log);
+            refetch = first == null ? null : new RangeRefetch(log, first);
+            state = first == null ? State.NONE : State.ACTIVE;
         }
     }
 
-    /** Starts to read the leader's log from an offset on. */
-    void probeFrom(long offset) {
-        state = State.PROBING;
-        fetchOffset = offset;
-        batches = null;
+    /**
+     * Continues at the log end, because the leader cannot read what the repair needs.
+     *
+     * @return false if no repair is active, the log is not compacted, or it lacks more than damaged batches
+     */
+    boolean defer() {
+        if (!isActive() || !log.config().compacts() || !log.damage().isOnlyOfBytes()) {
+            return false;
+        }
+        state = State.DEFERRED;
+        return true;
     }
 
-    /** The offset of the next fetch. */
+    /** Repeats the fetch at which a deferred repair has failed. The replica stays in the ISR if it fails again. */
+    void retry() {
+        if (state == State.DEFERRED) {
+            state = State.RETRYING;
+        }
+    }
+
+    /** Whether fetches and their responses belong to the repair, and not to the log end. */
+    boolean isActive() {
+        return state == State.ACTIVE || state == State.RETRYING;
+    }
+
+    /** Whether the repair was deferred, and no retry has succeeded since. */
+    boolean isDeferred() {
+        return state == State.DEFERRED || state == State.RETRYING;
+    }
+
+    /** Whether the repair has all its batches, and waits until the log is overwritten or truncated. */
+    boolean isWaitingForLog() {
+        return isActive() && !refetch().isFetching();
+    }
+
+    /** The offset of the next fetch of an active repair. */
     long fetchOffset() {
-        return fetchOffset;
+        return refetch().fetchOffset();
     }
 
-    /** The last fetch offset that the leader has accepted. The logs do not diverge below it. */
-    long agreedOffset() {
-        return agreedOffset;
+    /** The limit of the high watermark. The records after an active repair may still diverge from the leader's. */
+    long maxHighWatermark() {
+        return isActive() ? refetch().agreedOffset() : Long.MAX_VALUE;
     }
 
-    /** Whether it needs more batches. */
-    boolean isFetching() {
-        return state == State.COLLECTING || state == State.PROBING;
-    }
-
-    /** Whether the log can be truncated before the damage, since the leader can send the records again. */
-    boolean isRefetchable() {
-        return state == State.REFETCHABLE;
-    }
-
-    /** The offset where the log must be truncated, once it {@linkplain #isRefetchable is refetchable}. */
+    /** See {@link ReplicaFetcherManager#refetchOffset}. */
     long refetchOffset() {
-        return Math.max(refetchOffset, log.logStartOffset());
+        return isActive() && refetch().isRefetchable() ? refetch().refetchOffset() : ReplicaFetcherManager.NO_OFFSET;
     }
 
-    /** Takes the valid batches of a response, which may have none. */
-    void take(BufferSlice fetched, long leaderHighWatermark, long leaderGapsBelow) {
-        if (!isFetching()) {
-            return;
-        }
-        agreedOffset = fetchOffset;
-        BatchCursor cursor = new BatchCursor().wrap(fetched.buffer(), fetched.offset(), fetched.lengthBytes());
-        boolean isAtLeadersEnd = fetched.lengthBytes() == 0 && fetchOffset >= leaderHighWatermark;
-        if (state == State.COLLECTING) {
-            if (isAtLeadersEnd || !collect(cursor)) {
-                probeFrom(refetchOffset);
-            }
-            return;
-        }
-        if (log.config().compacts() && log.logStartOffset() < refetchOffset && refetchOffset < leaderGapsBelow) {
-            // The leader may have removed tombstones whose keys still have values before the truncation.
-            refetchOffset = log.logStartOffset();
-            probeFrom(refetchOffset);
-            return;
-        }
-        while (cursor.next() == BatchCursor.Step.BATCH) {
-            fetchOffset = cursor.batch().nextOffset();
-        }
-        long committedEnd = Math.min(log.logEndOffset(), Math.max(leaderHighWatermark, log.highWatermark()));
-        if (isAtLeadersEnd || fetchOffset >= committedEnd) {
-            state = State.REFETCHABLE;
-        }
+    /** Takes the valid batches of a response to an active repair, which may have none. */
+    void take(BufferSlice batches, long leaderHighWatermark, long leaderGapsBelow) {
+        state = State.ACTIVE;
+        refetch().take(batches, leaderHighWatermark, leaderGapsBelow);
     }
 
-    /** Returns false if the batches are not those that the range had. */
-    private boolean collect(BatchCursor cursor) {
-        OriginalBatches collected = requireNonNull(batches);
-        OriginalBatches.Progress progress = OriginalBatches.Progress.INCOMPLETE;
-        while (progress == OriginalBatches.Progress.INCOMPLETE && cursor.next() == BatchCursor.Step.BATCH) {
-            progress = collected.offer(cursor.batch());
-        }
-        fetchOffset = collected.nextOffset();
-        if (progress == OriginalBatches.Progress.COMPLETE) {
-            state = State.OVERWRITING;
-            repair.overwrite(collected.bytes());
-        }
-        return progress != OriginalBatches.Progress.UNAVAILABLE;
+    /** Continues an active repair at the leader's log start, because the leader has deleted the damaged records. */
+    void skipDeleted(long leaderStartOffset) {
+        refetch().probeFrom(leaderStartOffset);
+    }
+
+    /** Continues an active repair at the leader's local start, because the object store has the damaged records. */
+    void skipUploaded(long leaderLocalStartOffset) {
+        uploadedBelow = leaderLocalStartOffset;
+        refetch().probeFrom(leaderLocalStartOffset);
+    }
+
+    /** The offset of the last {@link #skipUploaded}, below which the log needs no local records; otherwise -1. */
+    long uploadedBelow() {
+        return uploadedBelow;
+    }
+
+    private RangeRefetch refetch() {
+        return requireNonNull(refetch);
     }
 }

@@ -73,10 +73,8 @@ final class OffsetLocator {
 
     private void takeLocalStart(FollowedPartition partition, long offset, @Nullable ProducerSnapshot producers) {
         FollowerRepair repair = partition.repair();
-        if (repair != null && partition.fetchOffset() < offset && offset <= partition.log().logEndOffset()) {
-            // The object store has the damaged records.
-            partition.setLeaderLocalStart(offset);
-            repair.probeFrom(offset);
+        if (repair.isActive() && partition.fetchOffset() < offset && offset <= partition.log().logEndOffset()) {
+            repair.skipUploaded(offset);
             partition.become(PartitionFetchState.FETCHING);
             listener.onLocated(partition);
         } else if (offset >= partition.fetchOffset()) {
@@ -135,9 +133,8 @@ final class OffsetLocator {
         } else if (offset > end) {
             partition.truncateFullyAndStartAt(offset);
             listener.onLocated(partition);
-        } else if (partition.repair() != null && offset > partition.fetchOffset()) {
-            // The leader has deleted the damaged records.
-            partition.repair().probeFrom(offset);
+        } else if (partition.repair().isActive() && offset > partition.fetchOffset()) {
+            partition.repair().skipDeleted(offset);
             partition.become(PartitionFetchState.FETCHING);
             listener.onLocated(partition);
         } else {

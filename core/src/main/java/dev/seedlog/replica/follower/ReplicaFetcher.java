@@ -173,9 +173,11 @@ final class ReplicaFetcher {
         }
     }
 
-    /** See {@link FollowedPartition#retryRepair}. */
+    /** See {@link FollowerRepair#retry}. */
     void retryRepair(FollowedPartition partition) {
-        partition.retryRepair();
+        if (partition.state() == PartitionFetchState.FETCHING) {
+            partition.repair().retry();
+        }
         changed.add(PartitionKey.of(partition));
     }
 
@@ -271,7 +273,7 @@ final class ReplicaFetcher {
             locator.locate(partition);
         } else if (error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE) {
             locator.locateAfterUploaded(partition);
-        } else if (error == ErrorCode.CORRUPT_MESSAGE && partition.deferRepair()) {
+        } else if (error == ErrorCode.CORRUPT_MESSAGE && partition.repair().defer()) {
             touched.add(partition);
         } else if (error != ErrorCode.NONE) {
             fail(partition, error);
@@ -304,10 +306,7 @@ final class ReplicaFetcher {
             throttle.took(partition, bytes.sizeBytes());
             metrics.fetched(partition.log().partition(), bytes.sizeBytes());
             fetchedBytes.mark(bytes.sizeBytes());
-            if (partition.isGapped()) {
-                env.probes().hit("replica.gap");
-            }
-        } else if (partition.repair() != null) {
+        } else if (partition.repair().isActive()) {
             partition.append(BufferSlice.EMPTY, 0);
         }
         touched.add(partition);

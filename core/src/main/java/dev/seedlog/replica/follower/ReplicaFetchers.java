@@ -84,15 +84,14 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     @Override
     public long refetchOffset(PartitionLog log) {
         Followed followed = byLog.get(log);
-        FollowerRepair repair = followed == null || followed.partition.state() != PartitionFetchState.FETCHING ? null
-                : followed.partition.repair();
-        return repair != null && repair.isRefetchable() ? repair.refetchOffset() : NO_OFFSET;
+        return followed == null || followed.partition.state() != PartitionFetchState.FETCHING ? NO_OFFSET
+                : followed.partition.repair().refetchOffset();
     }
 
     @Override
     public boolean isRepairDeferred(PartitionLog log) {
         Followed followed = byLog.get(log);
-        return followed != null && followed.partition.isRepairDeferred();
+        return followed != null && followed.partition.repair().isDeferred();
     }
 
     @Override

@@ -305,7 +305,6 @@ class FollowedPartitionTest {
 
         assertNull(other.take(last, 6, 0, 4));
         assertEquals(6, other.log.logEndOffset());
-        assertTrue(other.following.isGapped());
     }
 
     @Test

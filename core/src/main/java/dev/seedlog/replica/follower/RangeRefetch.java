@@ -1,0 +1,128 @@
+package dev.seedlog.replica.follower;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.RangeRepair;
+import dev.seedlog.record.BatchCursor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches the first damaged range of a follower's log again, in one leader epoch. The follower fetches here instead of
+ * at its log end, so the leader does not add it to the ISR.
+ *
+ * <p>Usually the leader has the {@link OriginalBatches}, and they replace the damaged bytes. Otherwise the log has
+ * to be truncated before the damage. The valid records after it may be the only readable ones, so the follower first
+ * reads all of them from the leader, without storing them.
+ */
+final class RangeRefetch {
+
+    /** The steps. A change of the log's damage starts a new repair. */
+    private enum State {
+        /** Collects the batches of the range. Then OVERWRITING, or PROBING if they do not fit. */
+        COLLECTING,
+        /** The log writes the batches. */
+        OVERWRITING,
+        /** Reads the records that a truncation would remove. Then REFETCHABLE. */
+        PROBING,
+        /** The leader has sent all committed records that a truncation would remove. */
+        REFETCHABLE
+    }
+
+    private final PartitionLog log;
+    private final RangeRepair repair;
+    private State state = State.COLLECTING;
+    private long fetchOffset;
+    private long agreedOffset;
+    private long refetchOffset;
+    private @Nullable OriginalBatches batches;
+
+    RangeRefetch(PartitionLog log, RangeRepair repair) {
+        this.log = log;
+        this.repair = repair;
+        this.refetchOffset = repair.refetchOffset();
+        if (repair.canOverwrite()) {
+            batches = new OriginalBatches(repair.range(), log.leaderEpochs(), repair.readIfCompacted());
+            fetchOffset = batches.nextOffset();
+        } else {
+            probeFrom(refetchOffset);
+        }
+    }
+
+    /** Starts to read the leader's log from an offset on. */
+    void probeFrom(long offset) {
+        state = State.PROBING;
+        fetchOffset = offset;
+        batches = null;
+    }
+
+    /** The offset of the next fetch. */
+    long fetchOffset() {
+        return fetchOffset;
+    }
+
+    /** The last fetch offset that the leader has accepted. The logs do not diverge below it. */
+    long agreedOffset() {
+        return agreedOffset;
+    }
+
+    /** Whether it needs more batches. */
+    boolean isFetching() {
+        return state == State.COLLECTING || state == State.PROBING;
+    }
+
+    /** Whether the log can be truncated before the damage, since the leader can send the records again. */
+    boolean isRefetchable() {
+        return state == State.REFETCHABLE;
+    }
+
+    /** The offset where the log must be truncated, once it {@linkplain #isRefetchable is refetchable}. */
+    long refetchOffset() {
+        return Math.max(refetchOffset, log.logStartOffset());
+    }
+
+    /** Takes the valid batches of a response, which may have none. */
+    void take(BufferSlice fetched, long leaderHighWatermark, long leaderGapsBelow) {
+        if (!isFetching()) {
+            return;
+        }
+        agreedOffset = fetchOffset;
+        BatchCursor cursor = new BatchCursor().wrap(fetched.buffer(), fetched.offset(), fetched.lengthBytes());
+        boolean isAtLeadersEnd = fetched.lengthBytes() == 0 && fetchOffset >= leaderHighWatermark;
+        if (state == State.COLLECTING) {
+            if (isAtLeadersEnd || !collect(cursor)) {
+                probeFrom(refetchOffset);
+            }
+            return;
+        }
+        if (log.config().compacts() && log.logStartOffset() < refetchOffset && refetchOffset < leaderGapsBelow) {
+            // The leader may have removed tombstones whose keys still have values before the truncation.
+            refetchOffset = log.logStartOffset();
+            probeFrom(refetchOffset);
+            return;
+        }
+        while (cursor.next() == BatchCursor.Step.BATCH) {
+            fetchOffset = cursor.batch().nextOffset();
+        }
+        long committedEnd = Math.min(log.logEndOffset(), Math.max(leaderHighWatermark, log.highWatermark()));
+        if (isAtLeadersEnd || fetchOffset >= committedEnd) {
+            state = State.REFETCHABLE;
+        }
+    }
+
+    /** Returns false if the batches are not those that the range had. */
+    private boolean collect(BatchCursor cursor) {
+        OriginalBatches collected = requireNonNull(batches);
+        OriginalBatches.Progress progress = OriginalBatches.Progress.INCOMPLETE;
+        while (progress == OriginalBatches.Progress.INCOMPLETE && cursor.next() == BatchCursor.Step.BATCH) {
+            progress = collected.offer(cursor.batch());
+        }
+        fetchOffset = collected.nextOffset();
+        if (progress == OriginalBatches.Progress.COMPLETE) {
+            state = State.OVERWRITING;
+            repair.overwrite(collected.bytes());
+        }
+        return progress != OriginalBatches.Progress.UNAVAILABLE;
+    }
+}
