@@ -61,7 +61,7 @@ final class LogListing {
         readInventory(entries.stream().anyMatch(entry -> entry.name().equals(LogFileNames.SEGMENTS)));
         log.topicId = PartitionMetadata.read(log.context.disk(), log.context.probes(), log.directory);
         if (baseOffsets.isEmpty() || log.topicId.isZero()) {
-            missing.foundEmptied();
+            missing.found(Loss.Finding.EMPTIED);
         }
         deleteBelowStart();
         if (LeftoverFiles.deleteOrphanIndexes(log.context.disk(), log.directory, entries, baseOffsets)) {
@@ -121,7 +121,7 @@ final class LogListing {
         log.context.probes().report(LOGGER,
                 new RecoveryEvent.FoundStartMissing(log.partition, log.directory, baseOffsets.get(0), startOffset));
         log.context.probes().hit("log.recovery.beginning-lost");
-        missing.from(startOffset);
+        missing.found(Loss.Finding.MISSING, startOffset);
         missingSegments.expectFirst(startOffset);
     }
 

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Recovery deletes no valid batch, except below the log start. Valid batches after the log's end are set aside
  * ({@link DamagedTail}). If records are missing that a crash cannot take, the broker registers as one that lost data
- * ({@link MissingRecords}, {@link MissingSegments}).
+ * ({@link Loss}, {@link MissingSegments}).
  *
  * <p>This class orders the steps and waits for their flushes. {@link LogListing} and {@link SegmentRecovery} do the
  * work. The result is a {@link RecoveredState}: recovery never sees the state of a running log.
@@ -179,7 +179,7 @@ public final class LogRecovery {
         if (!tail.advance()) {
             return;
         }
-        missing.endAt(segments.tailOffset(), tail.setAsideBytes() > 0);
+        missing.found(tail.setAsideBytes() > 0 ? Loss.Finding.MISSING : Loss.Finding.END, segments.tailOffset());
         if (waitsForDisk(tail.takeCopies())) {
             return;
         }
@@ -217,9 +217,9 @@ public final class LogRecovery {
     private void endChecking() {
         missingSegments.check();
         boolean below = log.logEndOffset < log.logStartOffset;
-        missing.endAt(Math.max(log.logEndOffset, log.logStartOffset), false);
+        missing.found(Loss.Finding.END, Math.max(log.logEndOffset, log.logStartOffset));
         if (log.segments.sizeBytes() > 0 && (below || log.topicId.isZero())) {
-            missing.from(log.segments.first().baseOffset());
+            missing.found(Loss.Finding.MISSING, log.segments.first().baseOffset());
         }
         if (waitsForDisk(List.of())) {
             return;

@@ -1,21 +1,20 @@
 package dev.seedlog.log.recovery;
 
-import dev.seedlog.log.DamagedRanges;
 import dev.seedlog.log.file.TruncationMarker;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
- * Decides whether a recovered log has lost records. This must be stored durably before recovery changes the files that
- * show the loss. The broker then registers as one that lost data. If no power failure explains the loss, the log
- * also {@linkplain DamagedRanges#isEndMissing lacks its end}.
+ * Collects the verdicts on the findings of one recovery. A {@link Loss} must be durable before recovery changes the
+ * files that show it. Otherwise a second crash would leave a shorter log that looks whole.
  */
 final class MissingRecords {
 
     private final RecoveryHints hints;
+    private final Set<Loss> losses = EnumSet.noneOf(Loss.class);
     /** Whether a truncation was pending when the process died, which explains missing records. */
     private boolean truncating;
-    private boolean lost;
-    private boolean noted;
-    private boolean incomplete;
+    private boolean isNewsTaken;
 
     MissingRecords(RecoveryHints hints) {
         this.hints = hints;
@@ -33,43 +32,19 @@ final class MissingRecords {
         return truncating;
     }
 
-    /**
-     * Reports that records from {@code offset} on are missing, or valid but not served. A power failure explains this
-     * if they were neither committed nor flushed.
-     */
-    void from(long offset) {
-        lost |= !truncating && (!hints.machineWasBooted() || offset < hints.heldUpTo());
-        incomplete |= !truncating && hints.survivesCrash(offset);
+    /** Judges a finding whose verdict depends on no offset. */
+    void found(Loss.Finding finding) {
+        found(finding, 0);
     }
 
-    /** Reports that flushed records are missing, and that nothing has deleted them. */
-    void vanished() {
-        lost = true;
-        incomplete = true;
-    }
-
-    /** Reports that the log has no segment or no topic id. Only the metadata shows whether it ever had records. */
-    void foundEmptied() {
-        incomplete |= !truncating;
-    }
-
-    /** Reports that flushed records seem to be below the log start. If that is unknown, they may be missing. */
-    void belowStart() {
-        lost |= !truncating && !hints.startKnown();
-    }
-
-    /**
-     * Reports the end of the log. The checkpoints may have later records, or valid ones may exist that are not served.
-     */
-    void endAt(long endOffset, boolean validBehind) {
-        if (validBehind || endOffset < hints.heldUpTo()) {
-            from(endOffset);
-        }
+    /** Judges a finding about the records from an offset on. */
+    void found(Loss.Finding finding, long offset) {
+        losses.add(Loss.of(finding, offset, hints, truncating));
     }
 
     /** Adds the missing end to an incomplete log. Returns whether its marker is new, and must be flushed. */
     boolean mark(LogDraft log) {
-        if (!incomplete || log.damage.isEndMissing()) {
+        if (losses.stream().noneMatch(Loss::isReportedForReplica) || log.damage.isEndMissing()) {
             return false;
         }
         log.damage.addMissingEnd();
@@ -77,10 +52,10 @@ final class MissingRecords {
         return log.damage.isEndMissing();
     }
 
-    /** Whether a loss was found since the last call. */
+    /** Whether the broker must register as one that lost data. Returns true at most once. */
     boolean takeNews() {
-        boolean news = lost && !noted;
-        noted = lost;
+        boolean news = !isNewsTaken && losses.stream().anyMatch(Loss::isReportedForBroker);
+        isNewsTaken |= news;
         return news;
     }
 }

@@ -91,7 +91,7 @@ final class MissingSegments {
             if (isLast && base >= Math.max(log.logEndOffset, log.logStartOffset)) {
                 log.context.probes().report(LOGGER,
                         new RecoveryEvent.FoundEndMissing(log.partition, log.directory, log.logEndOffset, base));
-                missing.vanished();
+                missing.found(Loss.Finding.VANISHED);
             } else if (!isLast && checkedUpTo > log.logStartOffset) {
                 long endBefore = log.segments.get(before).readNextOffset();
                 onHole(endBefore < 0 ? base : endBefore, checkedUpTo, PROBLEM);
@@ -113,7 +113,7 @@ final class MissingSegments {
         if (!segment.damage().ranges().isEmpty()) {
             // A file that ends inside a batch shows as damage, but it has lost records like one with a hole.
             if (summary != null && segment.sizeBytes() < summary.sizeBytes()) {
-                missing.vanished();
+                missing.found(Loss.Finding.VANISHED);
             }
         } else if (segment.baseOffset() < log.gapsBelow && summary != null
                 && segment.baseOffset() < requireNonNull(log.inventory).lastBaseOffset()
@@ -132,7 +132,7 @@ final class MissingSegments {
             throw new CorruptFileException(log.directory, "the segment at offset " + startOffset + " is missing");
         }
         log.context.probes().hit("log.recovery.hole");
-        missing.vanished();
+        missing.found(Loss.Finding.VANISHED);
         log.damage.addMissing(startOffset, endOffset, problem);
     }
 }

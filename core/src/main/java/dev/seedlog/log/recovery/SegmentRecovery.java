@@ -164,7 +164,7 @@ final class SegmentRecovery {
 
     private void deleteBefore(Segment segment) {
         log.context.probes().hit("log.recovery.leftovers");
-        missing.belowStart();
+        missing.found(Loss.Finding.BELOW_START);
         changes.onDirectoryChanged();
         while (log.segments.first() != segment) {
             Segment deleted = log.segments.removeFirst();
