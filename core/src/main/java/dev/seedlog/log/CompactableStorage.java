@@ -54,17 +54,17 @@ final class CompactableStorage implements CompactableLog {
 
     @Override
     public boolean isInRange(long offset) {
-        return offset >= log.logStartOffset && offset <= log.logEndOffset;
+        return offset >= log.offsets.start() && offset <= log.offsets.end();
     }
 
     @Override
     public long logStartOffset() {
-        return log.logStartOffset;
+        return log.offsets.start();
     }
 
     @Override
     public long cleanableEndOffset() {
-        return Math.min(log.settledOffset(), log.recoveryPoint);
+        return Math.min(log.settledOffset(), log.offsets.recoveryPoint());
     }
 
     @Override
@@ -125,7 +125,7 @@ final class CompactableStorage implements CompactableLog {
                 "log-cleaning-pinned", log.partition,
                 "the segments that are compacted stay, and the active one is not among them");
         log.segments.replace(number, replaced.size(), compacted);
-        log.compactedBelow = Math.max(log.compactedBelow, compactedBelow);
+        log.offsets.advanceCompactedBelow(compactedBelow);
         replaced.forEach(storage.retention::remove);
         storage.flushes.inventory().onReplaced();
     }

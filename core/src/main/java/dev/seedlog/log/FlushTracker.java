@@ -1,6 +1,5 @@
 package dev.seedlog.log;
 
-import dev.seedlog.base.Invariant;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
@@ -22,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A round flushes the active segment, the segments and indexes sealed since the last round, and the directory if
  * files were added or removed. Requests during a round share the next one (group commit). After a round,
- * {@link LogState#flushedEndOffset} is the log's end at the round's start. Only then producer snapshots and leader
- * epochs of those records are written. When these are durable too, {@link LogState#recoveryPoint} follows.
+ * {@link OrderedOffsets#flushedEnd} is the log's end at the round's start. Only then producer snapshots and leader
+ * epochs of those records are written. When these are durable too, {@link OrderedOffsets#recoveryPoint} follows.
  */
 final class FlushTracker {
 
@@ -223,8 +222,6 @@ final class FlushTracker {
 
     /** The log was truncated to {@code endOffset}. */
     void onTruncated(long endOffset) {
-        log.flushedEndOffset = Math.min(log.flushedEndOffset, endOffset);
-        log.recoveryPoint = Math.min(log.recoveryPoint, endOffset);
         snapshots.removeIf(snapshot -> snapshot.offset() > endOffset);
         directoryChanged = true;
     }
@@ -260,7 +257,7 @@ final class FlushTracker {
     }
 
     private boolean isDurable() {
-        return log.flushedEndOffset == log.logEndOffset && sealed.isEmpty() && !directoryChanged && !parentChanged
+        return log.offsets.flushedEnd() == log.offsets.end() && sealed.isEmpty() && !directoryChanged && !parentChanged
                 && !identityChanged;
     }
 
@@ -274,7 +271,7 @@ final class FlushTracker {
         }
         state = State.FLUSHING;
         roundStartNanos = log.context.clock().nanoTime();
-        roundEndOffset = log.logEndOffset;
+        roundEndOffset = log.offsets.end();
         roundBaseOffset = log.segments.active().baseOffset();
         roundTruncations = log.truncations;
         roundSealed = List.copyOf(sealed);
@@ -361,11 +358,7 @@ final class FlushTracker {
             filesUncertain = false;
             sealed.removeAll(roundSealed);
             inventory.onFlushed(roundBaseOffset);
-            Invariant.check(roundEndOffset <= log.logEndOffset, "log-flushed-end", log.partition,
-                    "flushed up to offset %d, but the log ends at %d", roundEndOffset, log.logEndOffset);
-            boolean moved = roundEndOffset > log.flushedEndOffset;
-            log.flushedEndOffset = Math.max(log.flushedEndOffset, roundEndOffset);
-            if (moved) {
+            if (log.offsets.advanceFlushedEnd(roundEndOffset)) {
                 onFlushed.run();
             }
         }
@@ -380,7 +373,7 @@ final class FlushTracker {
         if (metadataOperations > 0 || state == State.STOPPED || !log.context.health().isOnline()) {
             return;
         }
-        metadataEndOffset = log.flushedEndOffset;
+        metadataEndOffset = log.offsets.flushedEnd();
         metadataTruncations = log.truncations;
         metadataOperations = 1;
         try {
@@ -416,7 +409,7 @@ final class FlushTracker {
 
     /** The leader epochs of flushed records. An epoch without one is of no use when the log is loaded. */
     private List<EpochEntry> flushedEpochs() {
-        return log.epochs.below(log.flushedEndOffset);
+        return log.epochs.below(log.offsets.flushedEnd());
     }
 
     /**
@@ -442,7 +435,7 @@ final class FlushTracker {
             return;
         }
         if (metadataTruncations == log.truncations) {
-            log.recoveryPoint = Math.max(log.recoveryPoint, metadataEndOffset);
+            log.offsets.advanceRecoveryPoint(metadataEndOffset);
         }
         if (sealed.isEmpty()) {
             endRolls();
@@ -452,8 +445,9 @@ final class FlushTracker {
             onMetadataRest.clear();
             waiting.forEach(Runnable::run);
         }
-        boolean more = metadataEndOffset < log.flushedEndOffset || metadataTruncations != log.truncations
-                || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.flushedEndOffset || inventory.isOutdated();
+        boolean more = metadataEndOffset < log.offsets.flushedEnd() || metadataTruncations != log.truncations
+                || !snapshots.isEmpty() && snapshots.get(0).offset() <= log.offsets.flushedEnd()
+                || inventory.isOutdated();
         if (more) {
             writeMetadata();
         } else {
@@ -463,7 +457,7 @@ final class FlushTracker {
 
     /** Calls {@code closed} once the whole log is flushed: at once if it never had a record. */
     void close(Runnable closed) {
-        if (log.logEndOffset == 0 && state == State.IDLE) {
+        if (log.offsets.end() == 0 && state == State.IDLE) {
             // Recovery loads this log as empty, whatever a power failure leaves of it.
             closed.run();
             return;
@@ -476,7 +470,7 @@ final class FlushTracker {
 
     private void checkClosed() {
         if (onClosed != null && state == State.IDLE) {
-            if (!isDurable() || log.recoveryPoint < log.logEndOffset) {
+            if (!isDurable() || log.offsets.recoveryPoint() < log.offsets.end()) {
                 begin();
                 return;
             }

@@ -85,7 +85,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
         try {
             if (replay == null) {
                 replay = new ProducerReplay(log.context, log.segments, new ProducerStates(), log.snapshots,
-                        segment.baseOffset(), log.compactedBelow,
+                        segment.baseOffset(), log.offsets.compactedBelow(),
                         log.segments.endOffset(segmentsUpToIt.size() - 1, Long.MAX_VALUE)).observedBy(this);
             }
             if (!replay.advance()) {

@@ -52,7 +52,7 @@ final class InventoryFile {
 
     /** A truncation is durable, so the offsets after the log end have no gaps. */
     void onTruncated() {
-        log.gapsBelow = Math.min(log.gapsBelow, log.logEndOffset);
+        log.offsets.forbidGapsAfterEnd();
         requestedGapsBelow = 0;
         changed = true;
     }
@@ -67,7 +67,7 @@ final class InventoryFile {
     }
 
     private int lastFlushedNumber() {
-        long end = log.flushedEndOffset;
+        long end = log.offsets.flushedEnd();
         return Math.max(0, log.segments.floor(end == flushedBaseOffset ? end : end - 1));
     }
 
@@ -75,7 +75,9 @@ final class InventoryFile {
     void allowGapsBelow(long offset, DiskDone done) {
         requestedGapsBelow = Math.max(requestedGapsBelow, offset);
         update(failure -> {
-            log.gapsBelow = Math.max(log.gapsBelow, failure == null ? offset : 0);
+            if (failure == null) {
+                log.offsets.allowGapsBelow(offset);
+            }
             done.onDone(failure);
         });
     }
@@ -130,7 +132,7 @@ final class InventoryFile {
         int last = lastFlushedNumber();
         for (int number = 0; number <= last; number++) {
             Segment segment = log.segments.get(number);
-            boolean isSealed = number < last || closing && log.flushedEndOffset == log.logEndOffset;
+            boolean isSealed = number < last || closing && log.offsets.flushedEnd() == log.offsets.end();
             int replacedAt = replaced.indexOf(segment);
             SegmentSummary summary = isSealed && replacedAt < 0 ? segment.summary() : null;
             // The log start offset stands for the first segment.
@@ -138,7 +140,8 @@ final class InventoryFile {
                 listed.add(new Inventory.Listed(segment.baseOffset(), summary));
             }
         }
-        return new Inventory(log.logStartOffset, Math.max(log.gapsBelow, requestedGapsBelow), log.epochsChecksum,
+        return new Inventory(log.offsets.start(), Math.max(log.offsets.gapsBelow(), requestedGapsBelow),
+                log.epochsChecksum,
                 listed);
     }
 

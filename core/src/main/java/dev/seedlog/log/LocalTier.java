@@ -174,12 +174,12 @@ public final class LocalTier {
     public boolean roll() {
         LogState state = log.state();
         log.write();
-        if (state.segments.active().sizeBytes() == 0 || state.highWatermark < state.logEndOffset
+        if (state.segments.active().sizeBytes() == 0 || state.offsets.highWatermark() < state.offsets.end()
                 || !state.context.rolls().hasRoom()) {
             return false;
         }
         try {
-            log.storage().appender.roll(state.logEndOffset);
+            log.storage().appender.roll(state.offsets.end());
             return true;
         } catch (DiskException e) {
             throw state.context.health().fail("rolling " + state.directory, e);

@@ -140,7 +140,7 @@ final class LogAppender {
                     && !flushes.holdsLargeSnapshot() && active.mayRoll(log.segments.size())
                     || active.mustRoll(lengthBytes, queue.sizeBytes(), lastOffset)) {
                 write();
-                roll(lastOffset - log.logEndOffset > Integer.MAX_VALUE ? baseOffset : log.logEndOffset);
+                roll(lastOffset - log.offsets.end() > Integer.MAX_VALUE ? baseOffset : log.offsets.end());
             }
         } catch (DiskException e) {
             throw log.context.health().fail("rolling " + log.directory, e);
@@ -149,7 +149,7 @@ final class LogAppender {
 
     /** Moves the log end to a higher offset, where a new segment begins. The queue must be empty. */
     void skipTo(long offset) {
-        log.logEndOffset = offset;
+        log.offsets.advanceEnd(offset);
         dropQueued();
         try {
             roll(offset);
@@ -198,7 +198,7 @@ final class LogAppender {
             throw e;
         }
         long records = queue.records();
-        log.logEndOffset = queuedEndOffset;
+        log.offsets.advanceEnd(queuedEndOffset);
         queue.clear();
         flushes.onWritten(records);
         onWritten.run();
@@ -221,7 +221,7 @@ final class LogAppender {
     void dropQueued() {
         queue.clear();
         log.producers.rollback();
-        queuedEndOffset = log.logEndOffset;
+        queuedEndOffset = log.offsets.end();
         queuedEpoch = log.epochs.latestEpoch();
     }
 

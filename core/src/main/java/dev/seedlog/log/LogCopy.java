@@ -81,9 +81,9 @@ public final class LogCopy {
             return 0;
         }
         LogState from = log.state();
-        if (target.gapsBelow < from.gapsBelow) {
+        if (target.offsets.gapsBelow() < from.offsets.gapsBelow()) {
             if (!copy.flushes().inventory().isWriting()) {
-                copy.allowGapsBelow(from.gapsBelow);
+                copy.allowGapsBelow(from.offsets.gapsBelow());
             }
             return 0;
         }
@@ -179,7 +179,7 @@ public final class LogCopy {
         if (bytes != null) {
             ProducerSnapshot snapshot = new ProducerSnapshot(offset, bytes);
             try {
-                if (snapshot.loadInto(copy.producers(), from.compactedBelow)) {
+                if (snapshot.loadInto(copy.producers(), from.offsets.compactedBelow())) {
                     copy.flushes().keep(snapshot);
                 }
             } catch (CorruptFileException e) {
@@ -296,7 +296,7 @@ public final class LogCopy {
     private boolean hasDurableStart() {
         long start = log.logStartOffset();
         if (copy.logStartOffset() < start) {
-            target.highWatermark = Math.max(target.highWatermark, start);
+            target.offsets.advanceHighWatermark(start);
             copy.deleteRecordsBefore(start, DeletionCause.START_OF_SOURCE);
         }
         if (durableStart != start && !checkpointing) {

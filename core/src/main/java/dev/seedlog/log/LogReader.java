@@ -40,7 +40,7 @@ final class LogReader {
 
     /** Like {@link #read}, but only from the page cache: not even the search for the batch reads the disk. */
     LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound, Purpose purpose) {
-        if (offset < log.logStartOffset || offset >= Math.min(upperBound, log.logEndOffset)) {
+        if (offset < log.offsets.start() || offset >= Math.min(upperBound, log.offsets.end())) {
             return read(offset, maxBytes, minOneBatch, upperBound);
         }
         int number = log.segments.floor(offset);
@@ -55,10 +55,10 @@ final class LogReader {
 
     private LogRead read(long offset, int maxBytes, boolean minOneBatch, long upperBound, int warmEnd,
             Purpose purpose) {
-        if (offset < log.logStartOffset || offset > log.logEndOffset) {
+        if (offset < log.offsets.start() || offset > log.offsets.end()) {
             return LogRead.OUT_OF_RANGE;
         }
-        long bound = Math.min(upperBound, log.logEndOffset);
+        long bound = Math.min(upperBound, log.offsets.end());
         if (offset >= bound) {
             return LogRead.NOTHING;
         }
@@ -70,7 +70,7 @@ final class LogReader {
         }
         BatchScan scan = log.context.scan();
         if (purpose == Purpose.FOLLOWER) {
-            if (offset < log.gapsBelow && !areOffsetsVerified(first, number)) {
+            if (offset < log.offsets.gapsBelow() && !areOffsetsVerified(first, number)) {
                 return LogRead.COLD;
             }
             checkFirstBatch(offset, number);
@@ -115,9 +115,9 @@ final class LogReader {
         Segment segment = log.segments.get(number);
         RecordBatch batch = log.context.scan().batch();
         BatchSequence.check(log, segment, Math.min(offset, batch.baseOffset()), batch);
-        if (batch.baseOffset() < offset && batch.nextOffset() != log.logEndOffset) {
+        if (batch.baseOffset() < offset && batch.nextOffset() != log.offsets.end()) {
             long nextOffset = batch.nextOffset();
-            if (nextOffset > log.logEndOffset || locate(nextOffset) < log.segments.size()
+            if (nextOffset > log.offsets.end() || locate(nextOffset) < log.segments.size()
                     && log.context.scan().batch().baseOffset() < nextOffset) {
                 throw new CorruptFileException(segment.file().path(), "the batches at offset " + offset + " overlap");
             }
@@ -144,7 +144,7 @@ final class LogReader {
         }
         Segment segment = log.segments.get(first);
         checkIndexes(segment);
-        long found = number == log.segments.size() ? log.logEndOffset : log.context.scan().batch().baseOffset();
+        long found = number == log.segments.size() ? log.offsets.end() : log.context.scan().batch().baseOffset();
         if (log.isLoss(offset, found)) {
             log.damage.checkReadable(offset, found);
             throw new CorruptFileException(segment.file().path(), "no batch has offset " + offset);
@@ -174,7 +174,7 @@ final class LogReader {
     /** The position in a segment where the batches below {@code bound} end. */
     private int endPosition(int number, int from, long bound) {
         Segment segment = log.segments.get(number);
-        boolean wholly = bound >= log.segments.endOffset(number, log.logEndOffset) && !log.truncationDeferred;
+        boolean wholly = bound >= log.segments.endOffset(number, log.offsets.end()) && !log.truncationDeferred;
         if (wholly || !segment.locate(bound, from)) {
             return segment.sizeBytes();
         }
@@ -184,7 +184,7 @@ final class LogReader {
     @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         for (int number = 0; number < log.segments.size(); number++) {
             Segment segment = log.segments.get(number);
-            long endOffset = log.segments.endOffset(number, log.logEndOffset);
+            long endOffset = log.segments.endOffset(number, log.offsets.end());
             if (endOffset > fromOffset && segment.maxTimestampMs() >= timestampMs) {
                 boolean found = segment.locateTimestamp(timestampMs, fromOffset);
                 checkIndexes(segment);
@@ -215,18 +215,18 @@ final class LogReader {
     }
 
     @Nullable BatchPosition batchAt(long offset) {
-        if (offset < log.logStartOffset || offset >= log.logEndOffset) {
+        if (offset < log.offsets.start() || offset >= log.offsets.end()) {
             return null;
         }
         int number = locate(offset);
-        checkNothingSkipped(offset, number, log.logEndOffset);
+        checkNothingSkipped(offset, number, log.offsets.end());
         return number == log.segments.size() ? null : located(log.segments.get(number));
     }
 
     private @Nullable BatchPosition located(Segment segment) {
         BatchScan scan = log.context.scan();
         RecordBatch batch = scan.batch();
-        if (batch.baseOffset() >= log.logEndOffset) {
+        if (batch.baseOffset() >= log.offsets.end()) {
             return null;
         }
         return new BatchPosition(batch.baseOffset(), batch.lastOffset(), batch.maxTimestamp(),
@@ -243,13 +243,13 @@ final class LogReader {
         if (number == log.segments.size()) {
             return List.of();
         }
-        int located = locateRecords(fromOffset, Math.min(upperBound, log.logEndOffset));
+        int located = locateRecords(fromOffset, Math.min(upperBound, log.offsets.end()));
         if (located == log.segments.size()) {
             return List.of();
         }
         int end = (int) Math.min(Integer.MAX_VALUE, log.context.scan().position() + sizeBytes);
         long bound = Math.min(log.segments.get(located).offsetBoundAt(end),
-                log.segments.endOffset(located, log.logEndOffset));
+                log.segments.endOffset(located, log.offsets.end()));
         return abortedTransactions(fromOffset, Math.min(upperBound, bound));
     }
 

@@ -26,6 +26,7 @@ final class LogState implements LogView {
     String directory;
     /** A copy becomes a replica when it gets that directory. */
     LogKind kind;
+    final OrderedOffsets offsets;
     final SegmentList segments;
     LeaderEpochs epochs;
     ProducerStates producers;
@@ -38,26 +39,6 @@ final class LogState implements LogView {
     /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
     Uuid topicId;
     LogConfig config;
-    /** The first offset that may be read. */
-    long logStartOffset;
-    /** The offset after the last written record. */
-    long logEndOffset;
-    /** Records below this offset survive a power cut. */
-    long flushedEndOffset;
-    /**
-     * Below this offset everything that recovery needs is flushed too, so recovery trusts it. {@link
-     * LogOffsets#NOT_KNOWN} from the loss of the checkpoint until the first flush.
-     */
-    long recoveryPoint;
-    long highWatermark;
-    /**
-     * Compaction may have removed records below this offset; 0 if the log was never compacted. A truncation to a
-     * smaller offset drops the whole log. The new leader may still have records that compaction removed here because
-     * of records that the truncation removes.
-     */
-    long compactedBelow;
-    /** See {@link LogView#gapsBelow}. It is durable before the log gets such a gap. */
-    long gapsBelow;
     /** The number of committed offsets that truncations have set aside since the start. */
     long setAsideCommittedRecords;
     /** Counts truncations: the result of a flush that began before one is void. */
@@ -76,29 +57,23 @@ final class LogState implements LogView {
 
     /** An empty log without a segment. */
     LogState(LogLocation location, Uuid topicId, LogConfig config) {
-        this(location, topicId, config, LogContents.empty(location));
+        this(location, topicId, config, LogContents.empty(location), RecoveredState.Offsets.EMPTY);
     }
 
     LogState(LogLocation location, RecoveredState recovered, LogConfig config) {
-        this(location, recovered.topicId(), config, recovered.contents());
-        RecoveredState.Offsets offsets = recovered.offsets();
+        this(location, recovered.topicId(), config, recovered.contents(), recovered.offsets());
         this.inventory = recovered.inventory();
         this.epochsChecksum = recovered.epochsChecksum();
-        this.gapsBelow = offsets.gapsBelow();
-        this.logStartOffset = offsets.logStartOffset();
-        this.compactedBelow = offsets.compactedBelow();
-        this.highWatermark = offsets.highWatermark();
-        this.recoveryPoint = offsets.recoveryPoint();
-        this.flushedEndOffset = Math.max(0, offsets.recoveryPoint());
-        this.logEndOffset = offsets.logEndOffset();
     }
 
-    private LogState(LogLocation location, Uuid topicId, LogConfig config, LogContents contents) {
+    private LogState(LogLocation location, Uuid topicId, LogConfig config, LogContents contents,
+            RecoveredState.Offsets offsets) {
         this.context = location.context();
         this.partition = location.partition();
         this.directory = location.directory();
         this.topicId = topicId;
         this.config = config;
+        this.offsets = new OrderedOffsets(partition, offsets);
         this.segments = contents.segments();
         this.epochs = contents.epochs();
         this.producers = contents.producers();
@@ -137,12 +112,12 @@ final class LogState implements LogView {
 
     @Override
     public long logStartOffset() {
-        return logStartOffset;
+        return offsets.start();
     }
 
     @Override
     public long logEndOffset() {
-        return logEndOffset;
+        return offsets.end();
     }
 
     @Override
@@ -152,13 +127,14 @@ final class LogState implements LogView {
 
     @Override
     public long gapsBelow() {
-        return gapsBelow;
+        return offsets.gapsBelow();
     }
 
     /** The epochs may have been rebuilt around damage. During a truncation, the files have batches beyond them. */
     @Override
     public int certainEpochOf(long offset) {
-        boolean isUncertain = offset < Math.max(gapsBelow, logStartOffset) || truncationDeferred || damage.has(offset);
+        boolean isUncertain =
+                offset < Math.max(offsets.gapsBelow(), offsets.start()) || truncationDeferred || damage.has(offset);
         return isUncertain ? -1 : epochs.epochOf(offset);
     }
 
@@ -185,37 +161,32 @@ final class LogState implements LogView {
         other.producers = ownProducers;
         config = other.config;
         isFullyReplicated = other.isFullyReplicated;
-        compactedBelow = other.compactedBelow;
-        highWatermark = other.highWatermark;
         setAsideCommittedRecords = other.setAsideCommittedRecords;
-        // The new name of the directory is not durable yet: after a power failure, the former files count.
-        flushedEndOffset = Math.min(flushedEndOffset, other.flushedEndOffset);
-        recoveryPoint = Math.min(recoveryPoint, other.recoveryPoint);
+        offsets.continueFrom(other.offsets);
     }
 
     /** The log was truncated: abandons a compaction of removed records. */
     void onTruncated() {
-        if (logStartOffset == logEndOffset) {
+        if (offsets.start() == offsets.end()) {
             context.probes().hit("log.restarted");
         }
-        compactedBelow = Math.min(compactedBelow, logEndOffset);
-        if (compaction != null && (logEndOffset < compaction.endOffset() || logStartOffset == logEndOffset)) {
+        if (compaction != null && (offsets.end() < compaction.endOffset() || offsets.start() == offsets.end())) {
             compaction.abandon();
         }
     }
 
     /**
-     * Lowers the log's offset in the cleaner checkpoint to {@link #compactedBelow}, if it is higher. The files must be
+     * Lowers the log's offset in the cleaner checkpoint to the compacted end, if it is higher. The files must be
      * truncated durably: with a lower offset, the next truncation could keep a part of the compacted records. The
      * offset of a copy is that of the original log.
      *
      * @return false if nothing is written; then {@code done} is not called
      */
     boolean lowerCleanedOffset(DiskDone done) {
-        if (kind == LogKind.COPY || context.checkpoints().cleanedUpTo(partition) <= compactedBelow) {
+        if (kind == LogKind.COPY || context.checkpoints().cleanedUpTo(partition) <= offsets.compactedBelow()) {
             return false;
         }
-        context.checkpoints().cleaned(partition, compactedBelow, done);
+        context.checkpoints().cleaned(partition, offsets.compactedBelow(), done);
         return true;
     }
 
@@ -224,21 +195,21 @@ final class LogState implements LogView {
      * the compacted ones: the rest may lack records whose keys have newer values after {@code offset}.
      */
     boolean mustDropAllToTruncateTo(long offset) {
-        if (offset < compactedBelow) {
+        if (offset < offsets.compactedBelow()) {
             context.probes().hit("log.cut.compacted");
         }
-        return offset < Math.max(segments.first().baseOffset(), compactedBelow);
+        return offset < Math.max(segments.first().baseOffset(), offsets.compactedBelow());
     }
 
     /** The last stable offset: no transaction below it is undecided. */
     long lastStableOffset() {
         long firstUnstable = Math.min(producers.firstUnstableOffset(), damage.firstUndecidedOffset());
-        return Math.min(highWatermark, Math.max(firstUnstable, logStartOffset));
+        return Math.min(offsets.highWatermark(), Math.max(firstUnstable, offsets.start()));
     }
 
     /** The end of the records that compaction and uploads may treat as final. No truncation can take their markers. */
     long settledOffset() {
-        return producers.mayMissUncommittedMarker(highWatermark) ? logStartOffset : lastStableOffset();
+        return producers.mayMissUncommittedMarker(offsets.highWatermark()) ? offsets.start() : lastStableOffset();
     }
 
     /**
@@ -246,11 +217,12 @@ final class LogState implements LogView {
      * flushed end: a replica that catches up has committed records that a power cut may still take.
      */
     long checkpointedHighWatermark() {
-        return kind.flushesBeforeCommit(config) ? Math.min(highWatermark, flushedEndOffset) : highWatermark;
+        return kind.flushesBeforeCommit(config) ? Math.min(offsets.highWatermark(), offsets.flushedEnd())
+                : offsets.highWatermark();
     }
 
     /** The offsets for the directory's checkpoints. */
     LogOffsets checkpointedOffsets() {
-        return new LogOffsets(recoveryPoint, logStartOffset, checkpointedHighWatermark());
+        return new LogOffsets(offsets.recoveryPoint(), offsets.start(), checkpointedHighWatermark());
     }
 }

@@ -118,7 +118,7 @@ final class LogStorage {
         flushes.onSealed(state.segments.active());
         // A snapshot would hide that the producers are still to be loaded from the object store.
         if (!log.tiers().lacksProducers()) {
-            flushes.snapshotAt(state.logEndOffset);
+            flushes.snapshotAt(state.offsets.end());
         }
         flushes.close(() -> {
             close();

@@ -80,13 +80,13 @@ final class LogTruncation {
 
     /** See {@link PartitionLog#truncateTo}. */
     boolean truncateTo(long offset) {
-        if (offset >= log.logEndOffset) {
-            log.epochs.truncateFromEnd(log.logEndOffset);
+        if (offset >= log.offsets.end()) {
+            log.epochs.truncateFromEnd(log.offsets.end());
             appender.dropQueued();
             return false;
         }
         if (log.mustDropAllToTruncateTo(offset)) {
-            truncateFullyAndStartAt(Math.min(offset, log.logStartOffset));
+            truncateFullyAndStartAt(Math.min(offset, log.offsets.start()));
             return true;
         }
         try {
@@ -95,7 +95,7 @@ final class LogTruncation {
             if (offset > segment.baseOffset() && segment.locate(offset, 0)) {
                 end = Math.min(offset, log.context.scan().batch().baseOffset());
             }
-            endAt(end, log.logStartOffset, false);
+            endAt(end, log.offsets.start(), false);
         } catch (DiskException e) {
             throw log.context.health().fail("truncating " + log.directory, e);
         }
@@ -109,18 +109,17 @@ final class LogTruncation {
     }
 
     private void endAt(long endOffset, long startOffset, boolean removesAll) {
-        long checkpointedEnd = Math.max(log.recoveryPoint, log.highWatermark);
-        boolean lowersFirst = isPending() || endOffset < checkpointedEnd || startOffset != log.logStartOffset;
+        long checkpointedEnd = Math.max(log.offsets.recoveryPoint(), log.offsets.highWatermark());
+        boolean lowersFirst = isPending() || endOffset < checkpointedEnd || startOffset != log.offsets.start();
         // The files of a pending full truncation are still there, and do not belong to the log.
         full = removesAll || full && state == State.LOWERING;
         log.truncations++;
         log.context.probes().report(LOGGER,
-                endOffset > log.logEndOffset ? new LogEvent.SkippedAhead(log.partition, log.logEndOffset, endOffset)
-                        : new LogEvent.Truncated(log.partition, log.logEndOffset, endOffset, log.highWatermark));
+                endOffset > log.offsets.end() ? new LogEvent.SkippedAhead(log.partition, log.offsets.end(), endOffset)
+                        : new LogEvent.Truncated(log.partition, log.offsets.end(), endOffset,
+                                log.offsets.highWatermark()));
         truncated.onTruncating(endOffset);
-        log.logEndOffset = endOffset;
-        log.logStartOffset = Math.min(startOffset, endOffset);
-        log.highWatermark = Math.max(log.logStartOffset, Math.min(log.highWatermark, endOffset));
+        log.offsets.truncate(startOffset, endOffset);
         log.epochs.truncateFromEnd(endOffset);
         flushes.onTruncated(endOffset);
         appender.dropQueued();
@@ -173,8 +172,8 @@ final class LogTruncation {
 
     /** The segment whose file has the log's next records, or null if that is a new file. */
     private @Nullable Segment continuedSegment() {
-        boolean exists = !full || log.segments.hasBase(log.logEndOffset);
-        return exists ? log.segments.get(log.segments.floor(log.logEndOffset)) : null;
+        boolean exists = !full || log.segments.hasBase(log.offsets.end());
+        return exists ? log.segments.get(log.segments.floor(log.offsets.end())) : null;
     }
 
     /** Runs the next step, unless the last one has failed or another truncation has begun. */
@@ -213,13 +212,13 @@ final class LogTruncation {
 
     /** Truncates the files to the log's end. */
     private void truncateFiles() {
-        while (log.segments.active().baseOffset() > log.logEndOffset) {
+        while (log.segments.active().baseOffset() > log.offsets.end()) {
             retention.remove(log.segments.removeLast());
         }
         // This segment is appended to again: it is not sealed any more, and its indexes will grow.
         flushes.onRemoved(log.segments.active());
-        log.segments.active().truncateTo(log.logEndOffset);
-        log.snapshots.deleteBehind(log.logEndOffset);
+        log.segments.active().truncateTo(log.offsets.end());
+        log.snapshots.deleteBehind(log.offsets.end());
     }
 
     /** Removes all segments, and starts an empty one at the log's end. */
@@ -228,7 +227,7 @@ final class LogTruncation {
             retention.remove(log.segments.removeLast());
         }
         log.snapshots.deleteAll();
-        log.segments.add(Segment.create(log.context, log.directory, log.logEndOffset, log.config));
+        log.segments.add(Segment.create(log.context, log.directory, log.offsets.end(), log.config));
     }
 
     /** A file is damaged below the new end. Retries when the damage is known and can be skipped; appends wait. */
@@ -242,8 +241,8 @@ final class LogTruncation {
 
     private void beginReplay() {
         try {
-            replay = new ProducerReplay(log.context, log.segments, log.producers, log.snapshots, log.logEndOffset,
-                    log.compactedBelow, log.logEndOffset);
+            replay = new ProducerReplay(log.context, log.segments, log.producers, log.snapshots, log.offsets.end(),
+                    log.offsets.compactedBelow(), log.offsets.end());
         } catch (DiskException e) {
             log.context.health().fail("reading " + log.directory, e);
             return;
@@ -254,7 +253,7 @@ final class LogTruncation {
     private void replay() {
         try {
             if (replay.advance()) {
-                log.producers.onHighWatermark(log.highWatermark);
+                log.producers.onHighWatermark(log.offsets.highWatermark());
                 onDone(log.truncations, null);
             } else {
                 step = this::replay;

@@ -73,7 +73,7 @@ public final class PartitionLog {
     PartitionLog(LogState state, TurnWrites turnWrites, Listener listener) {
         this.listener = listener;
         use(new LogStorage(state, turnWrites));
-        state.producers.onHighWatermark(state.highWatermark);
+        state.producers.onHighWatermark(state.offsets.highWatermark());
     }
 
     private void use(LogStorage files) {
@@ -90,11 +90,12 @@ public final class PartitionLog {
      * @throws LogDirectoryOffline if renaming it fails; then nothing is exchanged
      */
     void exchangeFiles(PartitionLog copy, String directory) {
-        Invariant.check(copy.log.logEndOffset == log.logEndOffset && copy.log.flushedEndOffset >= log.flushedEndOffset
-                && copy.log.logStartOffset == log.logStartOffset && isQuiet() && copy.isQuiet(),
+        Invariant.check(
+                copy.log.offsets.end() == log.offsets.end() && copy.log.offsets.flushedEnd() >= log.offsets.flushedEnd()
+                        && copy.log.offsets.start() == log.offsets.start() && isQuiet() && copy.isQuiet(),
                 "log-copy-complete", log.partition,
                 "a log that ends at offset %d is replaced by a copy that ends at %d or is not as durable",
-                log.logEndOffset, copy.log.logEndOffset);
+                log.offsets.end(), copy.log.offsets.end());
         try {
             copy.log.renameDirectory(directory);
         } catch (DiskException e) {
@@ -142,7 +143,7 @@ public final class PartitionLog {
 
     /** See {@link LogView#gapsBelow}. */
     public long gapsBelow() {
-        return log.gapsBelow;
+        return log.offsets.gapsBelow();
     }
 
     /** Raises {@link #gapsBelow} to an offset above it, in a later turn. Then {@link Listener#onAppendable} follows. */
@@ -196,7 +197,7 @@ public final class PartitionLog {
     /** Like {@link #readWarm} up to the log end, with the checks of {@link Purpose#FOLLOWER}. */
     public LogRead readForFollower(long offset, int maxBytes, boolean minOneBatch) {
         return log.search(
-                () -> storage.reader.readWarm(offset, maxBytes, minOneBatch, log.logEndOffset, Purpose.FOLLOWER));
+                () -> storage.reader.readWarm(offset, maxBytes, minOneBatch, log.offsets.end(), Purpose.FOLLOWER));
     }
 
     /**
@@ -206,7 +207,7 @@ public final class PartitionLog {
      */
     public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         return log.search(
-                () -> storage.reader.batchByTimestamp(timestampMs, Math.max(fromOffset, log.logStartOffset)));
+                () -> storage.reader.batchByTimestamp(timestampMs, Math.max(fromOffset, log.offsets.start())));
     }
 
     /** The first batch that has the log's largest timestamp. */
@@ -275,7 +276,7 @@ public final class PartitionLog {
      */
     public boolean deleteRecordsBefore(long offset, DeletionCause cause) {
         log.context.health().check();
-        if (offset > log.highWatermark) {
+        if (offset > log.offsets.highWatermark()) {
             return false;
         }
         storage.retention.deleteBefore(offset, cause);
@@ -331,14 +332,14 @@ public final class PartitionLog {
 
     /** Stores the high watermark, for the checkpoint and retention. The replica decides on it. */
     public void highWatermark(long offset) {
-        log.highWatermark = Math.max(log.logStartOffset, Math.min(offset, log.logEndOffset));
-        log.producers.onHighWatermark(log.highWatermark);
-        log.context.probes().committed(log.topicId, log.directory, log.highWatermark, log.lastStableOffset());
+        log.offsets.setHighWatermark(offset);
+        log.producers.onHighWatermark(log.offsets.highWatermark());
+        log.context.probes().committed(log.topicId, log.directory, log.offsets.highWatermark(), log.lastStableOffset());
     }
 
     /** The high watermark that was stored last, or that of the checkpoint. */
     public long highWatermark() {
-        return log.highWatermark;
+        return log.offsets.highWatermark();
     }
 
     /**
@@ -346,12 +347,12 @@ public final class PartitionLog {
      * because the open transactions are not known until the producer state is rebuilt.
      */
     public long lastStableOffset() {
-        return isAppendable() ? log.lastStableOffset() : log.logStartOffset;
+        return isAppendable() ? log.lastStableOffset() : log.offsets.start();
     }
 
     /** The first offset that may be read from the local segments. */
     public long logStartOffset() {
-        return log.logStartOffset;
+        return log.offsets.start();
     }
 
     /** This log together with its records in an object store. */
@@ -366,7 +367,7 @@ public final class PartitionLog {
 
     /** The offset after the last written record. */
     public long logEndOffset() {
-        return log.logEndOffset;
+        return log.offsets.end();
     }
 
     /** The offset after the last queued record. */
@@ -376,12 +377,12 @@ public final class PartitionLog {
 
     /** Records below this offset survive a power failure. */
     public long flushedEndOffset() {
-        return log.flushedEndOffset;
+        return log.offsets.flushedEnd();
     }
 
     /** The offset where recovery begins after a crash, for the checkpoint. */
     public long recoveryPoint() {
-        return log.recoveryPoint;
+        return log.offsets.recoveryPoint();
     }
 
     /**
@@ -394,7 +395,7 @@ public final class PartitionLog {
 
     /** The current offsets, for an event. */
     public LogExtent extent() {
-        return new LogExtent(log.logStartOffset, log.logEndOffset, log.highWatermark);
+        return new LogExtent(log.offsets.start(), log.offsets.end(), log.offsets.highWatermark());
     }
 
     /** The probes of its shard. */
@@ -404,7 +405,7 @@ public final class PartitionLog {
 
     /** Starts a leader epoch at the log end, before the leader appends anything. */
     public void beginEpoch(int leaderEpoch) {
-        if (log.epochs.assign(leaderEpoch, log.logEndOffset)) {
+        if (log.epochs.assign(leaderEpoch, log.offsets.end())) {
             storage.appender.beginEpoch(leaderEpoch);
         }
         log.context.probes().leads(log.topicId, log.directory, leaderEpoch);
@@ -412,7 +413,7 @@ public final class PartitionLog {
 
     /** The end of a leader epoch in this log. */
     public EpochEnd endOffsetFor(int leaderEpoch) {
-        return log.epochs.endOf(leaderEpoch, log.logEndOffset);
+        return log.epochs.endOf(leaderEpoch, log.offsets.end());
     }
 
     /** See {@link LogView#certainEpochOf}. */
@@ -499,8 +500,9 @@ public final class PartitionLog {
         long gapsBelow = log.damage.all().stream().filter(DamagedRange::isHole).mapToLong(DamagedRange::endOffset)
                 .max().orElse(-1);
         if (gapsBelow >= 0) {
-            log.gapsBelow = Math.max(log.gapsBelow, Math.min(gapsBelow, log.logEndOffset));
-            storage.retention.skipTo(log.damage.acceptHoles());
+            log.offsets.allowGapsBelow(Math.min(gapsBelow, log.offsets.end()));
+            // During a truncation, a hole may end after the log.
+            storage.retention.skipTo(Math.min(log.damage.acceptHoles(), log.offsets.end()));
             storage.flushes.inventory().update();
         }
     }

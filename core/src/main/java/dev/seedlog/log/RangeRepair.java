@@ -60,14 +60,14 @@ public final class RangeRepair {
     /** Where the log must be truncated to fetch the range again: at the start of its segment, or of the log. */
     public long refetchOffset() {
         long offset = range.isHole() ? range.startOffset() : segment.baseOffset();
-        return offset < log.compactedBelow ? log.logStartOffset : Math.max(offset, log.logStartOffset);
+        return offset < log.offsets.compactedBelow() ? log.offsets.start() : Math.max(offset, log.offsets.start());
     }
 
     /** Whether the original batches alone repair the range. They do not if the producer state lacks them. */
     public boolean canOverwrite() {
         return log.damage.segmentOf(range) == segment && !segment.damage().isSkippedByReplay() && !range.isHole()
-                && range.overlaps(log.logStartOffset, log.logEndOffset) && range.sizeBytes() <= MAX_OVERWRITE_BYTES
-                && range.startOffset() >= log.logStartOffset;
+                && range.overlaps(log.offsets.start(), log.offsets.end()) && range.sizeBytes() <= MAX_OVERWRITE_BYTES
+                && range.startOffset() >= log.offsets.start();
     }
 
     /**
@@ -77,7 +77,8 @@ public final class RangeRepair {
      * @throws dev.seedlog.log.file.LogDirectoryOffline if they cannot be read
      */
     public @Nullable DamagedBatches readIfCompacted() {
-        if (range.startOffset() >= Math.max(log.compactedBelow, log.config.compacts() ? log.gapsBelow : 0)) {
+        if (range.startOffset() >= Math.max(log.offsets.compactedBelow(),
+                log.config.compacts() ? log.offsets.gapsBelow() : 0)) {
             return null;
         }
         return log.search(() -> new DamagedBatches(readDamaged(), range.endOffset()));

@@ -27,6 +27,9 @@ public record RecoveredState(Uuid topicId, LogContents contents, @Nullable Inven
      */
     public record Offsets(long logStartOffset, long compactedBelow, long gapsBelow, long highWatermark,
             long recoveryPoint, long logEndOffset) {
+
+        /** The offsets of a new log. */
+        static final Offsets EMPTY = new Offsets(0, 0, 0, 0, 0, 0);
     }
 
     /**

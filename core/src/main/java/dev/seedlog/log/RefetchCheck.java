@@ -71,7 +71,7 @@ final class RefetchCheck {
      * @param buffer returns a buffer with room for a slice
      */
     Result advance(Supplier<UnsafeBuffer> buffer) {
-        if (isBlocked() || log.highWatermark < (position < sizeBytes ? endOffset + 1 : endOffset)) {
+        if (isBlocked() || log.offsets.highWatermark() < (position < sizeBytes ? endOffset + 1 : endOffset)) {
             return Result.WAITING;
         }
         if (position == sizeBytes) {
@@ -131,10 +131,10 @@ final class RefetchCheck {
         Segment scanned = null;
         for (long at = 0; at + RecordBatch.HEADER_SIZE_BYTES <= lengthBytes; at += header.sizeBytes()) {
             long offset = header.wrap(slice, (int) at).baseOffset();
-            if (offset < Math.max(endOffset, log.logStartOffset) || log.segments.floor(offset) < 0) {
+            if (offset < Math.max(endOffset, log.offsets.start()) || log.segments.floor(offset) < 0) {
                 return Result.DIFFERENT;
             }
-            if (header.nextOffset() > log.highWatermark) {
+            if (header.nextOffset() > log.offsets.highWatermark()) {
                 return Result.WAITING;
             }
             Segment segment = log.segments.get(log.segments.floor(offset));
@@ -176,7 +176,7 @@ final class RefetchCheck {
             flushed = false;
             return Result.RUNNING;
         }
-        if (log.flushedEndOffset < endOffset) {
+        if (log.offsets.flushedEnd() < endOffset) {
             storage.flushes.request();
             return Result.WAITING;
         }

@@ -52,10 +52,10 @@ final class Retention {
         }
         try {
             if (expired == log.segments.size()) {
-                appender.roll(log.logEndOffset);
+                appender.roll(log.offsets.end());
             }
             long newStart = log.segments.get(expired).baseOffset();
-            if (newStart > log.logStartOffset) {
+            if (newStart > log.offsets.start()) {
                 advanceStartTo(newStart, log.search(() -> expiry(newStart)));
             } else {
                 onStartMoved();
@@ -72,22 +72,22 @@ final class Retention {
         long remainingBytes = log.segments.all().stream().skip(expired).mapToLong(Segment::sizeBytes).sum();
         LogConfig config = log.config;
         if (config.retentionMs() < 0 || config.retentionBytes() >= 0 && remainingBytes >= config.retentionBytes()) {
-            return new LogEvent.DeletedBySize(log.partition, log.logStartOffset, newStart - 1, config.retentionBytes(),
+            return new LogEvent.DeletedBySize(log.partition, log.offsets.start(), newStart - 1, config.retentionBytes(),
                     remainingBytes);
         }
         long ageMs = log.context.clock().epochMillis() - log.segments.get(expired - 1).retentionTimestampMs();
-        return new LogEvent.DeletedByAge(log.partition, log.logStartOffset, newStart - 1, config.retentionMs(), ageMs);
+        return new LogEvent.DeletedByAge(log.partition, log.offsets.start(), newStart - 1, config.retentionMs(), ageMs);
     }
 
     /** Advances the log start, if the offset is above it. The segments below it are deleted later. */
     void deleteBefore(long offset, LogEvent.DeletionCause cause) {
-        if (offset > log.logStartOffset) {
-            advanceStartTo(offset, new LogEvent.Deleted(log.partition, log.logStartOffset, offset - 1, cause));
+        if (offset > log.offsets.start()) {
+            advanceStartTo(offset, new LogEvent.Deleted(log.partition, log.offsets.start(), offset - 1, cause));
         }
     }
 
     private void advanceStartTo(long offset, LogEvent deletion) {
-        log.logStartOffset = offset;
+        log.offsets.advanceStart(offset);
         log.context.probes().report(LOG, deletion);
         log.context.probes().deleted(log.topicId, log.directory, offset);
         // Without its checkpoint, only this copy of the start distinguishes deleted segments from vanished ones.
@@ -97,9 +97,9 @@ final class Retention {
 
     /** Advances the log start over records that are lost, if the offset is above it. */
     void skipTo(long offset) {
-        if (offset > log.logStartOffset) {
-            log.logStartOffset = offset;
-            log.highWatermark = Math.max(log.highWatermark, offset);
+        if (offset > log.offsets.start()) {
+            log.offsets.advanceHighWatermark(offset);
+            log.offsets.advanceStart(offset);
             onStartMoved();
         }
     }
@@ -111,14 +111,14 @@ final class Retention {
         // Retention applies only if cleanup.policy (log.cleanup.policy) contains "delete". A tiered log follows the
         // manifest in its object store instead.
         if (!config.deletes() || config.tiering().isEnabled()) {
-            return countBelow(log.logStartOffset);
+            return countBelow(log.offsets.start());
         }
         // The log keeps at least retention.bytes (log.retention.bytes).
         long surplusBytes = config.retentionBytes() < 0 ? -1 : log.segments.sizeBytes() - config.retentionBytes();
         for (int number = 0; number < log.segments.size(); number++) {
             Segment segment = log.segments.get(number);
             boolean last = number == log.segments.size() - 1;
-            if (log.segments.endOffset(number, log.logEndOffset) > log.highWatermark
+            if (log.segments.endOffset(number, log.offsets.end()) > log.offsets.highWatermark()
                     || last && segment.sizeBytes() == 0) {
                 break;
             }
@@ -133,7 +133,7 @@ final class Retention {
             }
             surplusBytes -= segment.sizeBytes();
         }
-        return Math.max(expired, countBelow(log.logStartOffset));
+        return Math.max(expired, countBelow(log.offsets.start()));
     }
 
     private int countBelow(long offset) {
@@ -147,7 +147,7 @@ final class Retention {
 
     /** The log start has moved: makes it durable, then deletes the segments below it. */
     private void onStartMoved() {
-        checkpoint(log.logStartOffset);
+        checkpoint(log.offsets.start());
     }
 
     private void checkpoint(long start) {
@@ -162,7 +162,7 @@ final class Retention {
 
     /** Deletes the segments that a compaction or truncation was still reading. */
     void resume() {
-        if (countBelow(log.logStartOffset) > 0) {
+        if (countBelow(log.offsets.start()) > 0) {
             onStartMoved();
         }
     }
@@ -177,9 +177,9 @@ final class Retention {
             return;
         }
         // The start may have moved further meanwhile; segments up to there wait until that is durable too.
-        long start = Math.min(durableStart, log.logStartOffset);
+        long start = Math.min(durableStart, log.offsets.start());
         long firstKept = log.segments.get(countBelow(start)).baseOffset();
-        if (log.recoveryPoint < firstKept || flushes.isSnapshotPending(firstKept)) {
+        if (log.offsets.recoveryPoint() < firstKept || flushes.isSnapshotPending(firstKept)) {
             awaitFlush(start, durableRecoveryPoint);
             return;
         }

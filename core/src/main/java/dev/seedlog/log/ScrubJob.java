@@ -47,7 +47,7 @@ final class ScrubJob {
         this.storage = storage;
         this.log = storage.state;
         this.nextOffset = offset;
-        this.endOffset = log.logEndOffset;
+        this.endOffset = log.offsets.end();
         this.leftBytes = sizeBytes;
         this.onPrefetched = onPrefetched;
     }

@@ -77,7 +77,7 @@ public final class SegmentVerification {
     static SegmentVerification from(LogState log, Segment segment, long offset) {
         int position = offset <= segment.baseOffset() ? 0 : segment.positionBefore(offset - 1);
         SegmentVerification verification = new SegmentVerification(log.context, log, log.contents(), segment, position,
-                log.logEndOffset, Long.MAX_VALUE);
+                log.offsets.end(), Long.MAX_VALUE);
         // The files may still have truncated batches, whose epochs are forgotten.
         if (!log.truncationDeferred) {
             verification.maxEpoch = log.epochs.latestEpoch() >= 0 ? log.epochs.latestEpoch() : Integer.MAX_VALUE;

@@ -44,7 +44,7 @@ final class TruncatedRecords {
 
     TruncatedRecords(LogState log) {
         this.log = log;
-        this.loadedEndOffset = log.logEndOffset;
+        this.loadedEndOffset = log.offsets.end();
         this.sliceTimer = log.context.timers().create("log set aside", () -> requireNonNull(flush).advance());
     }
 
@@ -54,30 +54,32 @@ final class TruncatedRecords {
      */
     void onTruncating(long offset) {
         stop();
-        long first = Math.max(offset, log.logStartOffset);
-        boolean mayBeCommitted = first < Math.max(log.highWatermark, loadedEndOffset);
+        long first = Math.max(offset, log.offsets.start());
+        boolean mayBeCommitted = first < Math.max(log.offsets.highWatermark(), loadedEndOffset);
         loadedEndOffset = Math.min(loadedEndOffset, offset);
         if (!mayBeCommitted || !log.kind.isRepairable()) {
             return;
         }
         fromOffset = Math.min(fromOffset, first);
-        flushedEndOffset = Math.min(flushedEndOffset, log.flushedEndOffset);
-        if (first < log.highWatermark) {
-            log.setAsideCommittedRecords += log.highWatermark - first;
+        flushedEndOffset = Math.min(flushedEndOffset, log.offsets.flushedEnd());
+        if (first < log.offsets.highWatermark()) {
+            log.setAsideCommittedRecords += log.offsets.highWatermark() - first;
             reportCommitted(first);
         } else {
             log.context.probes().report(LOGGER,
-                    new LogEvent.SetAsideUncertain(log.partition, first, log.logEndOffset - 1, log.directory));
+                    new LogEvent.SetAsideUncertain(log.partition, first, log.offsets.end() - 1, log.directory));
         }
     }
 
     private void reportCommitted(long firstOffset) {
         if (log.damage.isEmpty()) {
             log.context.probes().report(LOGGER,
-                    new LogEvent.SetAsideCommitted(log.partition, firstOffset, log.highWatermark - 1, log.directory));
+                    new LogEvent.SetAsideCommitted(log.partition, firstOffset, log.offsets.highWatermark() - 1,
+                            log.directory));
         } else {
             log.context.probes().report(LOGGER,
-                    new LogEvent.SetAsideForRepair(log.partition, firstOffset, log.highWatermark - 1, log.directory));
+                    new LogEvent.SetAsideForRepair(log.partition, firstOffset, log.offsets.highWatermark() - 1,
+                            log.directory));
         }
     }
 
@@ -97,7 +99,7 @@ final class TruncatedRecords {
         SegmentTailCopy copy = null;
         int position = continued == null ? 0 : continued.positionOf(fromOffset);
         if (continued != null && position < continued.sizeBytes()) {
-            String path = LogFileNames.file(log.directory, log.logEndOffset, LogFileNames.LOG);
+            String path = LogFileNames.file(log.directory, log.offsets.end(), LogFileNames.LOG);
             copy = new SegmentTailCopy(log.context.disk(), continued, position, path + ending);
         }
         flush = new Flush(copy, done);

@@ -18,7 +18,7 @@ public final class LogInternals {
     }
 
     public static long compactedBelow(PartitionLog log) {
-        return log.state().compactedBelow;
+        return log.state().offsets.compactedBelow();
     }
 
     public static LogContext context(PartitionLog log) {
