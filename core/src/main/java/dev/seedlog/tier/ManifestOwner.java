@@ -30,6 +30,20 @@ import org.slf4j.LoggerFactory;
 final class ManifestOwner {
     private static final Logger LOG = LoggerFactory.getLogger(ManifestOwner.class);
 
+    /** The relation of this leader to the stored manifest. */
+    private enum State {
+        /** No request is under way, and the manifest is unread or not needed. */
+        UNCLAIMED,
+        /** The manifest is being read, fitted to the log, and written with this leader's epoch. */
+        CLAIMING,
+        /** This leader has written it last, and no request is under way. */
+        CLAIMED,
+        /** It is claimed, and is being read again, or waits for the check of the store. */
+        CHECKING,
+        /** It is claimed, and a put may have replaced it. */
+        UPDATING
+    }
+
     private final PartitionTier tier;
     private final int leaderEpoch;
     private final boolean isDisabled;
@@ -40,10 +54,8 @@ final class ManifestOwner {
     /** The stored manifest after it was fitted to the log; null until then, and while a later leader has it. */
     private @Nullable PartitionManifest current;
     private PutCondition unchanged = PutCondition.IF_ABSENT;
-    private boolean isClaimed;
-    private boolean wasClaimed;
-    private boolean isBusy;
-    private boolean isPutUncertain;
+    private State state = State.UNCLAIMED;
+    private long writes;
     private @Nullable RemoteSegments pending;
     private long wantedStartOffset;
     private String wantedStartReason = "";
@@ -70,7 +82,11 @@ final class ManifestOwner {
 
     /** The manifest if this leader has written it last, as far as it knows. Only that allows changes of objects. */
     @Nullable PartitionManifest claimed() {
-        return isClaimed ? current : null;
+        return isClaimed() ? current : null;
+    }
+
+    private boolean isClaimed() {
+        return state != State.UNCLAIMED && state != State.CLAIMING;
     }
 
     /** Whether a put of this leader lists the segment, or may still do so. */
@@ -107,8 +123,8 @@ final class ManifestOwner {
 
     /** Reads the manifest, unless a request is under way. Something else may have changed or damaged it. */
     void load() {
-        if (!isBusy) {
-            isBusy = true;
+        if (state == State.UNCLAIMED || state == State.CLAIMED) {
+            state = isClaimed() ? State.CHECKING : State.CLAIMING;
             read();
         }
     }
@@ -118,8 +134,8 @@ final class ManifestOwner {
             if (error.kind() != StoreError.Kind.NOT_FOUND) {
                 steps.retry(error, this::read);
             } else if (isDisabled) {
-                isClaimed = false;
-                idle();
+                steps.succeeded();
+                state = State.UNCLAIMED;
             } else {
                 rebuild(null, PutCondition.IF_ABSENT, url() + " is missing");
             }
@@ -144,7 +160,7 @@ final class ManifestOwner {
         boolean reachesLog = isDisabled || stored.segments().endOffset() >= tier.log.logStartOffset();
         if (stored.leaderEpoch() > leaderEpoch) {
             onFenced(stored.leaderEpoch());
-        } else if (isClaimed && condition.equals(unchanged) && reachesLog) {
+        } else if (isClaimed() && condition.equals(unchanged) && reachesLog) {
             idle();
         } else if (isDisabled || stored.isDisabled()) {
             adopt(RemoteSegments.emptyAt(tier.log.logStartOffset()), stored.sequence(), 0, condition);
@@ -155,7 +171,7 @@ final class ManifestOwner {
 
     private void onFenced(int laterEpoch) {
         probes.hit("tier.manifest.fenced");
-        isClaimed = false;
+        state = State.CLAIMING;
         current = null;
         onChanged.run();
         // Usually the metadata ends this leadership before the next attempt.
@@ -190,7 +206,7 @@ final class ManifestOwner {
 
     /** Replaces a manifest that cannot be used. {@code stored} has what can still be believed of it. */
     private void rebuild(@Nullable PartitionManifest stored, PutCondition condition, String reason) {
-        isClaimed = false;
+        state = State.CLAIMING;
         damagedReads.clear();
         // A lost sequence must not repeat, or a late put could meet its version again.
         long sequence = stored != null ? stored.sequence() : tier.context.random.nextLong() >>> Short.SIZE;
@@ -239,21 +255,21 @@ final class ManifestOwner {
         current = new PartitionManifest(tier.describeTopic(), tier.log.partition().partition(), leaderEpoch, sequence,
                 isDisabled, setAsideBelow, segments);
         unchanged = condition;
-        isClaimed = false;
+        state = State.CLAIMING;
         onChanged.run();
         write();
     }
 
     private void idle() {
         steps.succeeded();
-        isBusy = false;
+        state = State.CLAIMED;
         update();
     }
 
     /** Writes the manifest if it should differ from the stored one, and no request is under way. */
     void update() {
-        if (!isBusy && isClaimed) {
-            isBusy = true;
+        if (state == State.CLAIMED) {
+            state = State.CHECKING;
             write();
         }
     }
@@ -266,8 +282,8 @@ final class ManifestOwner {
             segments = segments.with(published.all().get(0), published.epochs());
         }
         TopicDescription topic = tier.describeTopic();
-        if (isClaimed && !isPutUncertain && segments == before.segments() && topic.equals(before.topic())) {
-            isBusy = false;
+        if (state == State.CHECKING && segments == before.segments() && topic.equals(before.topic())) {
+            state = State.CLAIMED;
             if (published != null) {
                 pending = null;
                 onChanged.run();
@@ -281,12 +297,12 @@ final class ManifestOwner {
     }
 
     private void put(PartitionManifest next, @Nullable RemoteSegments published) {
-        isPutUncertain = true;
+        state = isClaimed() ? State.UPDATING : State.CLAIMING;
         tier.objects.store().put(tier.objects.key(BucketLayout.MANIFEST), BufferSlice.of(next.encode()), unchanged,
                 steps.then(version -> onWritten(next, published, version), error -> {
                     if (error.kind() == StoreError.Kind.CONDITION_FAILED) {
                         probes.hit("tier.manifest.conflict");
-                        isClaimed = false;
+                        state = State.CLAIMING;
                         steps.retry(this::read);
                     } else {
                         steps.retry(error, this::write);
@@ -298,7 +314,7 @@ final class ManifestOwner {
         RemoteSegments before = requireNonNull(current).segments();
         RemoteSegments after = written.segments();
         TopicPartition partition = tier.log.partition();
-        if (!wasClaimed && !isDisabled) {
+        if (writes++ == 0 && !isDisabled) {
             probes.hit("tier.manifest.claimed");
             probes.report(LOG,
                     new TierEvent.ClaimedManifest(partition, leaderEpoch, before.startOffset(), before.endOffset()));
@@ -319,9 +335,7 @@ final class ManifestOwner {
         }
         current = written;
         unchanged = PutCondition.ifVersion(version);
-        isPutUncertain = false;
-        isClaimed = true;
-        wasClaimed = true;
+        state = State.CHECKING;
         onChanged.run();
         idle();
     }
