@@ -12,6 +12,8 @@ import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.StorageImage;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.AlterConfigsRequest;
@@ -20,6 +22,7 @@ import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import dev.seedlog.wire.metadata.ConfigRecord;
+import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +78,7 @@ public final class AlterConfigsHandler {
         }
         IncrementalAlterConfigsResponse response =
                 IncrementalAlterConfigsResponse.builder().responses(responses).build();
-        return request.validateOnly() ? Decision.read(response) : Decision.atomic(withClearedElr(), response);
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(allRecords(), response);
     }
 
     Decision<MetadataRecord, AlterConfigsResponse> decide(AlterConfigsRequest request) {
@@ -95,7 +98,7 @@ public final class AlterConfigsHandler {
                     .errorCode(requireNonNull(result).error().code()).errorMessage(result.message()).build());
         }
         AlterConfigsResponse response = AlterConfigsResponse.builder().responses(responses).build();
-        return request.validateOnly() ? Decision.read(response) : Decision.atomic(withClearedElr(), response);
+        return request.validateOnly() ? Decision.read(response) : Decision.atomic(allRecords(), response);
     }
 
     /** The requested values of a resource; null deletes. */
@@ -301,6 +304,24 @@ public final class AlterConfigsHandler {
             throw new RejectedException(ErrorCode.INVALID_CONFIG,
                     key + " needs " + MetadataVersion.FEATURE + " " + MetadataVersion.V4_3_IV0 + " or later.");
         }
+    }
+
+    /**
+     * A topic whose tiering is turned off first gets new leader epochs. They divide the uploads that this deletes from
+     * all later ones ({@link StorageImage#turnOffEpoch}).
+     */
+    private List<MetadataRecord> allRecords() {
+        List<MetadataRecord> all = new ArrayList<>();
+        for (ConfigResource resource : results.keySet()) {
+            TopicImage topic = resource.type() == ConfigResource.TOPIC ? image.topics().topic(resource.name()) : null;
+            if (topic != null && image.configs().isTiered(topic.name()) && !validated.isTiered(topic.name())) {
+                topic.partitions().forEach((number, partition) -> all.add(MetadataRecord.of(PartitionChangeRecord
+                        .builder().topicId(topic.id()).partitionId(number).leader(partition.leader()).build(),
+                        image.metadataVersion().partitionRecordVersion())));
+            }
+        }
+        all.addAll(withClearedElr());
+        return all;
     }
 
     /** A new min.insync.replicas makes the current eligible leader replicas invalid. */

@@ -10,6 +10,8 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.StorageRecords;
+import dev.seedlog.metadata.StoreIdentity;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.Api;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AssignReplicasToDirs, version 0 (KIP-858): a broker reports the directories of its replicas, or their log
- * ends for an {@link UncleanRecovery}.
+ * ends for an {@link UncleanRecovery}. A request without directories may propose the next {@link StoreIdentity}.
  */
 public final class AssignReplicasToDirsHandler {
 
@@ -57,11 +59,16 @@ public final class AssignReplicasToDirsHandler {
     }
 
     Decision<MetadataRecord, AssignReplicasToDirsResponse> decide(AssignReplicasToDirsRequest request) {
-        if (!image.metadataVersion().hasDirectories() && !hasOnlyLogEnds(request)) {
+        StoreIdentity proposed =
+                request.directories().isEmpty() ? StoreIdentity.in(request.unknownTaggedFields()) : null;
+        if (!image.metadataVersion().hasDirectories() && proposed == null && !hasOnlyLogEnds(request)) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "The cluster's metadata.version has no directories.");
         }
         BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
+        if (proposed != null && image.storage().store().canBecome(proposed)) {
+            records.add(StorageRecords.of(proposed));
+        }
         List<DirectoryData> directories = new ArrayList<>();
         for (AssignReplicasToDirsRequest.DirectoryData directory : request.directories()) {
             List<TopicData> topics = new ArrayList<>();

@@ -10,6 +10,7 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.QuotaEntity;
 import dev.seedlog.metadata.ScramUser;
 import dev.seedlog.metadata.SecurityImage;
+import dev.seedlog.metadata.StorageRecords;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicsImage;
 import dev.seedlog.wire.IntList;
@@ -74,7 +75,7 @@ final class MetadataCharges {
             topic(REMOVED, topic.name());
             topic.partitions().values().forEach(partition -> partition(REMOVED, partition.replicas()));
             image.configs().of(resource).forEach((key, value) -> config(REMOVED, resource, key, value));
-        } else if (record instanceof ConfigRecord config) {
+        } else if (record instanceof ConfigRecord config && !StorageRecords.includes(config)) {
             ConfigResource resource = new ConfigResource(config.resourceType(), config.resourceName());
             config(REMOVED, resource, config.name(), image.configs().value(resource, config.name()));
             config(ADDED, resource, config.name(), config.value());

@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.base.config.TopicConfigKeys;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -22,6 +23,12 @@ public record ConfigsImage(TreePMap<ConfigResource, TreePMap<String, String>> by
     /** The value of a resource's key. */
     public @Nullable String value(ConfigResource resource, String key) {
         return of(resource).get(key);
+    }
+
+    /** Whether a topic has {@code remote.storage.enable}, for which brokers have no default. */
+    public boolean isTiered(String topic) {
+        String value = value(ConfigResource.topic(topic), TopicConfigKeys.REMOTE_STORAGE_ENABLE.name());
+        return value != null && value.strip().equalsIgnoreCase("true");
     }
 
     /** These configurations with another value; null deletes it. */

@@ -34,6 +34,7 @@ public final class ImageSnapshot {
             topic.partitions().forEach((id, partition) -> out.add(partition.toRecord(topic.id(), id, version)));
         }
         image.configs().byResource().forEach((resource, configs) -> configs(resource, configs, out));
+        StorageRecords.addTo(out, image.storage());
         image.security().quotas().forEach((entity, quotas) -> quotas(entity, quotas, out));
         if (image.nextProducerId() >= 0) {
             out.add(MetadataRecord.of(ProducerIdsRecord.builder().brokerId(-1).brokerEpoch(-1)

@@ -69,7 +69,7 @@ public final class MetadataDelta {
             removedTopics.remove(created.topicId());
         } else if (record.value() instanceof RemoveTopicRecord removed) {
             remove(requireNonNull(last.topics().topic(removed.topicId())));
-        } else if (record.value() instanceof ConfigRecord config) {
+        } else if (record.value() instanceof ConfigRecord config && !StorageRecords.includes(config)) {
             configs.add(new ConfigResource(config.resourceType(), config.resourceName()));
         } else if (last.security() != after.security()) {
             security.add(record);

@@ -10,13 +10,14 @@ package dev.seedlog.metadata;
  * @param configs the configurations
  * @param nextProducerId the first producer id that no broker has; -1 if none was allocated yet
  * @param security quotas, ACLs, credentials and tokens
+ * @param storage recorded deletions, and the identity of the object store
  */
 public record MetadataImage(FeaturesImage features, ClusterImage cluster, TopicsImage topics, ConfigsImage configs,
-        long nextProducerId, SecurityImage security) {
+        long nextProducerId, SecurityImage security, StorageImage storage) {
 
     /** The image of an empty log. */
     public static final MetadataImage EMPTY = new MetadataImage(FeaturesImage.EMPTY, ClusterImage.EMPTY,
-            TopicsImage.EMPTY, ConfigsImage.EMPTY, -1, SecurityImage.EMPTY);
+            TopicsImage.EMPTY, ConfigsImage.EMPTY, -1, SecurityImage.EMPTY, StorageImage.EMPTY);
 
     /** Whether the log is empty. */
     public boolean isEmpty() {
@@ -29,26 +30,30 @@ public record MetadataImage(FeaturesImage features, ClusterImage cluster, Topics
     }
 
     MetadataImage with(FeaturesImage changed) {
-        return new MetadataImage(changed, cluster, topics, configs, nextProducerId, security);
+        return new MetadataImage(changed, cluster, topics, configs, nextProducerId, security, storage);
     }
 
     MetadataImage with(ClusterImage changed) {
-        return new MetadataImage(features, changed, topics, configs, nextProducerId, security);
+        return new MetadataImage(features, changed, topics, configs, nextProducerId, security, storage);
     }
 
     MetadataImage with(TopicsImage changed) {
-        return new MetadataImage(features, cluster, changed, configs, nextProducerId, security);
+        return new MetadataImage(features, cluster, changed, configs, nextProducerId, security, storage);
     }
 
     MetadataImage with(ConfigsImage changed) {
-        return new MetadataImage(features, cluster, topics, changed, nextProducerId, security);
+        return new MetadataImage(features, cluster, topics, changed, nextProducerId, security, storage);
     }
 
     MetadataImage withNextProducerId(long changed) {
-        return new MetadataImage(features, cluster, topics, configs, changed, security);
+        return new MetadataImage(features, cluster, topics, configs, changed, security, storage);
     }
 
     MetadataImage with(SecurityImage changed) {
-        return new MetadataImage(features, cluster, topics, configs, nextProducerId, changed);
+        return new MetadataImage(features, cluster, topics, configs, nextProducerId, changed, storage);
+    }
+
+    MetadataImage with(StorageImage changed) {
+        return new MetadataImage(features, cluster, topics, configs, nextProducerId, security, changed);
     }
 }

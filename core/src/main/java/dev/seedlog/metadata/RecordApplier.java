@@ -48,7 +48,7 @@ public final class RecordApplier {
                 case PARTITION_CHANGE -> image.with(change(image.topics(), (PartitionChangeRecord) record.value()));
                 case REMOVE_TOPIC -> removeTopic(image, (RemoveTopicRecord) record.value());
                 case CLEAR_ELR -> image.with(clearElr(image.topics(), (ClearElrRecord) record.value()));
-                case CONFIG -> image.with(config(image.configs(), (ConfigRecord) record.value()));
+                case CONFIG -> config(image, (ConfigRecord) record.value());
                 case PRODUCER_IDS -> producerIds(image, (ProducerIdsRecord) record.value());
                 case CLIENT_QUOTA, ACCESS_CONTROL_ENTRY, REMOVE_ACCESS_CONTROL_ENTRY, USER_SCRAM_CREDENTIAL,
                         REMOVE_USER_SCRAM_CREDENTIAL, DELEGATION_TOKEN, REMOVE_DELEGATION_TOKEN ->
@@ -101,7 +101,7 @@ public final class RecordApplier {
 
     private static MetadataImage removeTopic(MetadataImage image, RemoveTopicRecord record) {
         TopicImage topic = existing(image.topics(), record.topicId());
-        return image.with(image.topics().without(topic))
+        return image.with(image.topics().without(topic)).with(image.storage().afterDeletion(topic))
                 .with(image.configs().without(ConfigResource.topic(topic.name())));
     }
 
@@ -121,9 +121,15 @@ public final class RecordApplier {
         return cleared;
     }
 
-    private static ConfigsImage config(ConfigsImage configs, ConfigRecord record) {
-        return configs.with(new ConfigResource(record.resourceType(), record.resourceName()), record.name(),
-                record.value());
+    private static MetadataImage config(MetadataImage image, ConfigRecord record) {
+        if (StorageRecords.includes(record)) {
+            return image.with(StorageRecords.apply(image.storage(), record));
+        }
+        ConfigResource resource = new ConfigResource(record.resourceType(), record.resourceName());
+        MetadataImage after = image.with(image.configs().with(resource, record.name(), record.value()));
+        TopicImage topic = image.topics().topic(resource.name());
+        return topic != null && image.configs().isTiered(topic.name()) && !after.configs().isTiered(topic.name())
+                ? after.with(after.storage().afterTurnOff(topic)) : after;
     }
 
     private static MetadataImage producerIds(MetadataImage image, ProducerIdsRecord record) {

@@ -98,6 +98,6 @@ class BrokerConnectionsTest {
                 .endPoints(List.of(BrokerEndpoint.builder().name("BROKERS").host(host).port(9_092).build())).build());
         return new MetadataImage(MetadataImage.EMPTY.features(), new ClusterImage(TreePMap.singleton(2, broker),
                 ClusterImage.EMPTY.controllers()), MetadataImage.EMPTY.topics(), MetadataImage.EMPTY.configs(), -1,
-                MetadataImage.EMPTY.security());
+                MetadataImage.EMPTY.security(), MetadataImage.EMPTY.storage());
     }
 }

@@ -35,6 +35,6 @@ class ClusterChangesTest {
     private static MetadataImage image(PartitionImage partition) {
         TopicImage topic = new TopicImage("orders", new Uuid(1, 1), TreePMap.singleton(0, partition));
         return new MetadataImage(FeaturesImage.EMPTY, ClusterImage.EMPTY, TopicsImage.EMPTY.with(topic),
-                ConfigsImage.EMPTY, -1, SecurityImage.EMPTY);
+                ConfigsImage.EMPTY, -1, SecurityImage.EMPTY, StorageImage.EMPTY);
     }
 }

@@ -86,7 +86,7 @@ class ImageLoaderTest {
         MetadataDelta step = loader.publish();
 
         assertTrue(step.partitions().isEmpty() && step.removedTopics().isEmpty());
-        assertEquals(MetadataImage.EMPTY, step.after());
+        assertEquals(TopicsImage.EMPTY, step.after().topics());
     }
 
     @Test

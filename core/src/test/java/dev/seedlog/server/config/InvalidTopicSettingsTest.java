@@ -15,6 +15,7 @@ import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.FeaturesImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SecurityImage;
+import dev.seedlog.metadata.StorageImage;
 import dev.seedlog.metadata.TopicsImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,7 @@ class InvalidTopicSettingsTest {
 
     private LogConfig log() {
         MetadataImage image = new MetadataImage(FeaturesImage.EMPTY, ClusterImage.EMPTY, TopicsImage.EMPTY, configs, -1,
-                SecurityImage.EMPTY);
+                SecurityImage.EMPTY, StorageImage.EMPTY);
         return new ImageTopicConfigs(node(), () -> image).log("t");
     }
 

@@ -12,6 +12,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.metadata.SecurityImage;
+import dev.seedlog.metadata.StorageImage;
 import dev.seedlog.metadata.TopicsImage;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
@@ -34,7 +35,7 @@ class ClusterNodesTest {
                 .plus(4, new BrokerImage(broker(4, "OTHERS").build()))
                 .plus(5, new BrokerImage(broker(5, "CLIENTS").build()));
         MetadataImage image = new MetadataImage(FeaturesImage.EMPTY, new ClusterImage(brokers, TreePMap.empty()),
-                TopicsImage.EMPTY, ConfigsImage.EMPTY, -1, SecurityImage.EMPTY);
+                TopicsImage.EMPTY, ConfigsImage.EMPTY, -1, SecurityImage.EMPTY, StorageImage.EMPTY);
         IntList replicas = IntList.of(1, 2, 3, 4, 5, 6);
         PartitionImage partition = new PartitionImage(
                 ReplicaAssignment.of(replicas, List.of(ONLINE, ONLINE, ONLINE, ONLINE, FAILED, ONLINE)), replicas,

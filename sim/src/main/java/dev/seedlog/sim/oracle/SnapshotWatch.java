@@ -96,6 +96,9 @@ record SnapshotWatch(MetadataReplay replay, Recorder recorder) implements Quorum
         add.accept("topic", image.topics().idByName());
         image.topics().byId().values().forEach(topic -> add.accept("partition of " + topic.name(), topic.partitions()));
         add.accept("configuration", image.configs().byResource());
+        add.accept("deleted topic", image.storage().deletedTopics().bySequence());
+        add.accept("end of tiering", image.storage().turnOffEpochs());
+        all.put(List.of("store"), image.storage().store());
         add.accept("quota", image.security().quotas());
         add.accept("ACL", image.security().acls().byId());
         add.accept("credential", image.security().scram());

@@ -223,7 +223,8 @@ class ForwardingTest {
         SecurityImage security = image.security();
         image = new MetadataImage(image.features(), image.cluster(), image.topics(), image.configs(), -1,
                 new SecurityImage(security.quotas(), new AclsImage(security.acls().byId(),
-                        security.acls().all(), security.acls().byGrantee()), security.scram(), security.tokens()));
+                        security.acls().all(), security.acls().byGrantee()), security.scram(), security.tokens()),
+                image.storage());
         broker.submit(env -> ask("after", channels.requests(), call, request));
         world.runFor(SECOND / 10);
 

@@ -1,0 +1,72 @@
+package dev.seedlog.metadata;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.wire.metadata.ConfigRecord;
+import java.util.List;
+
+/**
+ * Encodes the {@link StorageImage} as settings of broker -1, which no node is and no client can alter. Kafka and
+ * earlier releases load such records without acting on them, whereas a new type of record would stop them.
+ *
+ * <p>Only snapshots have the records of deletions. In the log, they follow from Kafka's own records.
+ */
+public final class StorageRecords {
+    private static final ConfigResource RESOURCE = ConfigResource.broker(-1);
+    private static final String STORE = "seedlog.remote.store";
+    /** Followed by a topic id. The value is the sequence of its tombstone. */
+    private static final String DELETED = "seedlog.deleted.topic.";
+    /** Followed by a topic id, a dot and a partition. The value is a leader epoch. */
+    private static final String TURNED_OFF = "seedlog.remote.turned.off.";
+
+    private StorageRecords() {
+    }
+
+    /** Whether a record is one of these, and so no setting. */
+    public static boolean includes(ConfigRecord record) {
+        return record.resourceType() == RESOURCE.type() && record.resourceName().equals(RESOURCE.name());
+    }
+
+    /** The record that replaces the identity of the store. */
+    public static MetadataRecord of(StoreIdentity store) {
+        return setting(STORE, store);
+    }
+
+    static void addTo(List<MetadataRecord> snapshot, StorageImage storage) {
+        storage.deletedTopics().bySequence().forEach((sequence, id) -> snapshot.add(setting(DELETED + id, sequence)));
+        storage.turnOffEpochs().forEach(
+                (id, epoch) -> snapshot.add(setting(TURNED_OFF + id.topicId() + "." + id.partitionId(), epoch)));
+        if (!storage.store().equals(StoreIdentity.NONE)) {
+            snapshot.add(of(storage.store()));
+        }
+    }
+
+    private static MetadataRecord setting(String key, Object value) {
+        return MetadataRecord.of(ConfigRecord.builder().resourceType(RESOURCE.type()).resourceName(RESOURCE.name())
+                .name(key).value(value.toString()).build());
+    }
+
+    /**
+     * Applies a record. An unknown key is that of a later release, and is skipped.
+     *
+     * @throws IllegalArgumentException if the record is malformed
+     */
+    static StorageImage apply(StorageImage storage, ConfigRecord record) {
+        String key = record.name();
+        String value = String.valueOf(record.value());
+        if (key.startsWith(DELETED)) {
+            Uuid topicId = Uuid.parse(key.substring(DELETED.length()));
+            return storage.with(storage.deletedTopics().with(Long.parseLong(value), topicId));
+        } else if (key.startsWith(TURNED_OFF)) {
+            String[] parts = key.substring(TURNED_OFF.length()).split("\\.", -1);
+            var partition = new TopicPartitionId(Uuid.parse(parts[0]), Integer.parseInt(parts[parts.length - 1]));
+            return storage.withTurnOff(partition, Integer.parseInt(value));
+        } else if (!key.equals(STORE)) {
+            return storage;
+        }
+        StoreIdentity store = StoreIdentity.parse(value);
+        if (store == null) {
+            throw new IllegalArgumentException(value + " is not the identity of a store");
+        }
+        return storage.with(store);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.seedlog.metadata;
+
+import dev.seedlog.base.Uuid;
+import org.pcollections.TreePMap;
+
+/**
+ * The ids of the topics that were deleted last. They distinguish a deleted topic from one that the metadata has lost.
+ * The data of a topic whose tombstone was evicted stays, wherever it is left.
+ *
+ * @param bySequence the ids in the order of their deletion
+ */
+public record TopicTombstones(TreePMap<Long, Uuid> bySequence, TreePMap<Uuid, Long> sequenceById) {
+    /** The limit, at which they take about 1.5 MB. */
+    static final int MAX_COUNT = 10_000;
+    static final TopicTombstones EMPTY = new TopicTombstones(TreePMap.empty(), TreePMap.empty());
+
+    public boolean contains(Uuid topicId) {
+        return sequenceById.containsKey(topicId);
+    }
+
+    TopicTombstones with(Uuid topicId) {
+        return with(bySequence.isEmpty() ? 0 : bySequence.lastKey() + 1, topicId);
+    }
+
+    TopicTombstones with(long sequence, Uuid topicId) {
+        if (contains(topicId) || bySequence.containsKey(sequence)) {
+            return this;
+        }
+        TreePMap<Long, Uuid> ids = bySequence.plus(sequence, topicId);
+        TreePMap<Uuid, Long> sequences = sequenceById.plus(topicId, sequence);
+        return ids.size() <= MAX_COUNT ? new TopicTombstones(ids, sequences)
+                : new TopicTombstones(ids.minusFirstEntry(), sequences.minus(ids.firstEntry().getValue()));
+    }
+}
