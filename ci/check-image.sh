@@ -165,8 +165,8 @@ bad_volumes() {
 full_volume() {
     start --tmpfs /var/lib/kafka/data:size=1m
     seq 500000 | client -P -t orders -X message.timeout.ms=5000 &>/dev/null || true
-    eventually "the node stops" has_ended $node
-    podman logs $node 2>&1 | grep '^seedlog start: .*/var/lib/kafka/data.*No space left' || fail "$(podman logs $node 2>&1)"
+    ! has_ended $node || fail "$(podman logs $node 2>&1)"
+    client -L -t orders >/dev/null || fail "the node does not serve on a full volume"
 }
 
 # A port that another container of the same network has taken.

@@ -74,6 +74,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: {{ $value | humanizePercentage }} of {{ $labels.logDirectory }} is left"
+      - alert: SeedlogDirectoryShortOfRoom
+        expr: kafka_log_logmanager_logdirectoryshortofroom > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: {{ $labels.logDirectory }} has reached its reserve"
+          description: "Its replicas leave the ISR, or their producers are rejected. See specs/guides/repair.md."
       - alert: SeedlogConsumerLagGrows
         expr: kafka_consumergroup_lag_sum > 10000 and deriv(kafka_consumergroup_lag_sum[15m]) > 0
         for: 15m

@@ -101,7 +101,8 @@ public final class LocalTier {
      */
     public long expiredEnd() {
         SegmentList segments = log.state().segments;
-        int count = Math.min(countExpired(), segments.size() - 1);
+        // While the directory is short of room, all segments count as expired.
+        int count = Math.min(log.space().isShort() ? segments.size() : countExpired(), segments.size() - 1);
         return count == 0 ? 0 : segments.get(count).baseOffset();
     }
 

@@ -20,6 +20,7 @@ import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.log.segment.AbortedTransaction;
 import dev.seedlog.log.segment.DamagedRange;
+import dev.seedlog.log.segment.DirectorySpace;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -396,6 +397,11 @@ public final class PartitionLog {
     /** The current offsets, for an event. */
     public LogExtent extent() {
         return new LogExtent(log.offsets.start(), log.offsets.end(), log.offsets.highWatermark());
+    }
+
+    /** The free space of its log directory. */
+    public DirectorySpace space() {
+        return log.context.space();
     }
 
     /** The probes of its shard. */

@@ -18,6 +18,7 @@ import dev.seedlog.replica.LogMaintenance;
 import dev.seedlog.replica.ReplicaRepairs;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.replica.Replication;
+import dev.seedlog.replica.RoomChecks;
 import java.util.List;
 
 /** The work on a shard's replicas that no request asks for: retention, compaction, ISR checks and repairs. */
@@ -26,6 +27,7 @@ final class BackgroundTasks {
     private final List<String> directories;
     private final LogMaintenance maintenance;
     private final IsrChecks isrChecks;
+    private final RoomChecks roomChecks;
     private final LogCleaner cleaner;
     private final SetAsideCleaner setAside;
     private final ReplicaRepairs repairs;
@@ -40,6 +42,7 @@ final class BackgroundTasks {
         shardCount = env.shards().count();
         directories = replicas.directories().all().stream().map(LogStore::path).toList();
         isrChecks = new IsrChecks(replicas, replication.lagNanos(), env.timers());
+        roomChecks = new RoomChecks(env, replicas, replication.following());
         maintenance = new LogMaintenance(replicas,
                 config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                 config.config().getInt(BrokerConfigKeys.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS), env.timers());
@@ -66,6 +69,7 @@ final class BackgroundTasks {
     void start() {
         maintenance.start();
         isrChecks.start();
+        roomChecks.start();
         cleaner.start();
         repairs.start();
         setAside.start();
@@ -83,6 +87,7 @@ final class BackgroundTasks {
 
     void report(MetricReport report) {
         repairs.report(report);
+        roomChecks.report(report);
         setAside.report(report);
         cleaner.report(report, directories);
     }
@@ -90,6 +95,7 @@ final class BackgroundTasks {
     void stop() {
         maintenance.stop();
         isrChecks.stop();
+        roomChecks.stop();
         cleaner.stop();
         repairs.stop();
         setAside.stop();

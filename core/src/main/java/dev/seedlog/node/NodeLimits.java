@@ -7,6 +7,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.segment.DirectoryLimits;
+import dev.seedlog.log.segment.DirectorySpace;
 import dev.seedlog.metric.MetricsPort;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -71,9 +72,10 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
 
     /** The limits of each shard in each log directory. */
     DirectoryLimits ofDirectory(int shards) {
-        long parts = (long) shards * node.logDirs().size();
+        int parts = shards * node.logDirs().size();
         return new DirectoryLimits((int) Math.max(1, openLogFiles() / parts),
-                HeapShare.SEGMENTS.of(memoryBytes) / parts);
+                HeapShare.SEGMENTS.of(memoryBytes) / parts,
+                get(BrokerConfigKeys.SEEDLOG_DISK_RESERVE_BYTES, DirectorySpace.DERIVED_RESERVE), parts);
     }
 
     private long openLogFiles() {

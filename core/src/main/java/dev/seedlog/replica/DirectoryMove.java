@@ -73,8 +73,10 @@ final class DirectoryMove {
         return isPaused;
     }
 
-    /** Does nothing until then, because the log is damaged. */
+    /** Does nothing until then, because the log is damaged or the target has no room. */
     void pause(long untilNanos) {
+        copy.release();
+        attempt = Attempt.NONE;
         isPaused = true;
         pausedUntilNanos = untilNanos;
     }
@@ -105,6 +107,12 @@ final class DirectoryMove {
     /** Whether the copy lacks records that are not from the last turn. */
     boolean isBehind() {
         return state == MoveState.COPYING && copy.lag() > 0;
+    }
+
+    /** Whether the target directory has room for the batches that the copy lacks. */
+    boolean hasRoom() {
+        return isReplaced() || isDone() || copy.lag() == 0
+                || target.space().hasSpare(Math.max(0, replica.requireLog().sizeBytes() - copy().sizeBytes()));
     }
 
     /** The copy that will replace the log. */
@@ -249,6 +257,7 @@ final class DirectoryMove {
             }
             budget.take(bytes);
             copied += bytes;
+            target.space().onWritten(bytes);
         }
         return 0;
     }

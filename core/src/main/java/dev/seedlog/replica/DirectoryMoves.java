@@ -30,6 +30,7 @@ public final class DirectoryMoves {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMoves.class);
     private static final long RETRY_NANOS = 10_000_000_000L;
+    private static final String NO_ROOM = "the copy would not leave the reserve free";
     private static final PartitionLog.Listener NONE = new PartitionLog.Listener() {
     };
 
@@ -145,6 +146,10 @@ public final class DirectoryMoves {
             LOG.warn("{} is not moved to {}, because there is a directory of this name", replica, target.path());
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
+        if (!target.space().hasSpare(replica.requireLog().sizeBytes())) {
+            LOG.warn("{} is not moved to {}: {}", replica, target.path(), NO_ROOM);
+            return ErrorCode.KAFKA_STORAGE_ERROR;
+        }
         try {
             begin(replica, target, target.createCopy(replica.requireLog(), NONE));
             return ErrorCode.NONE;
@@ -239,6 +244,9 @@ public final class DirectoryMoves {
     }
 
     private long advance(DirectoryMove move) {
+        if (!move.hasRoom()) {
+            return pause(move, NO_ROOM);
+        }
         boolean replaced = move.isReplaced();
         try {
             long waitNanos = move.advance(clock.nanoTime());
@@ -250,11 +258,15 @@ public final class DirectoryMoves {
             LOG.debug("{} is not moved on: {}", move.replica(), e.getMessage());
             return DirectoryMove.NEXT_EVENT;
         } catch (CorruptFileException e) {
-            directories.probes().report(LOG,
-                    new ReplicaEvent.MoveFailed(move.replica().name(), move.target().path(), e.getMessage()));
-            move.pause(clock.nanoTime() + RETRY_NANOS);
-            return RETRY_NANOS;
+            return pause(move, e.getMessage());
         }
+    }
+
+    private long pause(DirectoryMove move, @Nullable String reason) {
+        directories.probes().report(LOG,
+                new ReplicaEvent.MoveFailed(move.replica().name(), move.target().path(), reason));
+        move.pause(clock.nanoTime() + RETRY_NANOS);
+        return RETRY_NANOS;
     }
 
     /** Reports how far the copies are behind. */

@@ -130,7 +130,11 @@ public final class LogDirectories {
 
     /** A cordoned directory is the last choice: the controller may have placed a replica before it knew of that. */
     private boolean isBetter(LogStore directory, LogStore other) {
-        return isCordoned(directory) == isCordoned(other) ? count(directory) < count(other) : isCordoned(other);
+        if (isCordoned(directory) != isCordoned(other)) {
+            return isCordoned(other);
+        }
+        boolean isOtherShort = other.space().isShort();
+        return directory.space().isShort() == isOtherShort ? count(directory) < count(other) : isOtherShort;
     }
 
     /**
@@ -172,6 +176,7 @@ public final class LogDirectories {
     void writeAll() {
         for (int i = 0; i < all.size(); i++) {
             all.get(i).turnWrites().writeAll();
+            all.get(i).space().endTurn();
         }
     }
 

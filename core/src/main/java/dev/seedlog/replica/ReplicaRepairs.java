@@ -3,9 +3,11 @@ package dev.seedlog.replica;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.log.LocalTier;
 import dev.seedlog.log.LogScrubber;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RangeRepair;
@@ -55,6 +57,7 @@ public final class ReplicaRepairs implements DamageListener {
     private final Consumer<PartitionLog> onRepaired;
     private final Timer timer;
     private final Map<Replica, Repair> repairs = new LinkedHashMap<>();
+    private final RepeatedEvents waits = new RepeatedEvents(LOG::warn);
     private boolean checkDue;
     private boolean stopped;
 
@@ -152,7 +155,8 @@ public final class ReplicaRepairs implements DamageListener {
         } else if (replica.awaitingLead() != null) {
             replicas.roles().update(replica);
         }
-        boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId);
+        boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId)
+                && hasRoomToRefetch(log);
         if (!repair.resigning
                 && (truncates || !following.isRepairDeferred(log) && replica.shouldResign(brokerId, replicas))) {
             resign(replica, repair, truncates);
@@ -173,6 +177,18 @@ public final class ReplicaRepairs implements DamageListener {
 
     private boolean isRefetchable(PartitionLog log) {
         return following.refetchOffset(log) != ReplicaFetcherManager.NO_OFFSET;
+    }
+
+    /** The truncated records are set aside, so the directory needs room for a second copy of them. */
+    private boolean hasRoomToRefetch(PartitionLog log) {
+        LocalTier segments = new LocalTier(log);
+        long bytes = segments.bytesFrom(segments.segmentBaseOf(following.refetchOffset(log)));
+        if (log.space().hasSpare(bytes)) {
+            return true;
+        }
+        waits.add(env.clock().nanoTime(), "Partition " + log.partition() + ": its repair waits for " + bytes
+                + " bytes beyond the reserve of " + log.space().directory(), "; free space there");
+        return false;
     }
 
     private void acceptHoles(PartitionLog log) {

@@ -44,7 +44,7 @@ public final class Hits {
         FAILED_WRITE,
         /** A flush failed. */
         FAILED_FLUSH,
-        /** A write to the full disk failed. */
+        /** A write to the full disk failed, or a program measured a disk that another one has filled. */
         DISK_FULL,
         /** A write was misdirected. */
         MISDIRECTED,

@@ -62,6 +62,9 @@ final class OpenFile implements DiskFile {
         if (position < 0) {
             throw new IllegalArgumentException("cannot write at " + position + " of " + path);
         }
+        for (int i = 0; i < count && position == file.size(); i++) {
+            disk.appending(path, parts[i]);
+        }
         long fits = file.size() + disk.freeBytes() - position;
         boolean fails = disk.faults().failsWrite(path);
         int written = fails ? disk.prefixOf(length) : (int) Math.max(0, Math.min(length, fits));

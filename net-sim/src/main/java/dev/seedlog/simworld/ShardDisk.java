@@ -140,7 +140,7 @@ final class ShardDisk implements Disk {
     @Override
     public long usableBytes(String directory) {
         disk.directory(directory);
-        return disk.freeBytes();
+        return disk.measure();
     }
 
     @Override

@@ -2,11 +2,13 @@ package dev.seedlog.simworld;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,8 @@ public final class SimDisk {
     private final List<SimFile> cut = new ArrayList<>();
     private long capacityBytes;
     private long usedBytes;
+    private long foreignBytes;
+    private BiConsumer<String, BufferSlice> appendObserver = (path, bytes) -> {};
     private long operations;
 
     /** The empty disk of a machine. */
@@ -77,6 +81,33 @@ public final class SimDisk {
     /** Sets the capacity. Existing data stays. */
     public void setCapacity(long bytes) {
         capacityBytes = bytes;
+    }
+
+    /** Lets another program fill the disk until so many bytes are free. Its files stay until {@link #vacate}. */
+    public void fillUpTo(long freeBytes) {
+        foreignBytes = Math.max(0, capacityBytes - usedBytes - freeBytes);
+    }
+
+    /** Deletes the files of the other program. */
+    public void vacate() {
+        foreignBytes = 0;
+    }
+
+    /** Sets the observer that sees each part of a write at the end of a file, with the path, before the write. */
+    public void observeAppends(BiConsumer<String, BufferSlice> observer) {
+        appendObserver = observer;
+    }
+
+    void appending(String path, BufferSlice bytes) {
+        appendObserver.accept(path, bytes);
+    }
+
+    /** A program asks for the free space. */
+    long measure() {
+        if (foreignBytes > 0) {
+            context.hits().hit(Hits.Kind.DISK_FULL);
+        }
+        return freeBytes();
     }
 
     /** The size of all files. */
@@ -375,8 +406,9 @@ public final class SimDisk {
         return capacityBytes;
     }
 
-    long freeBytes() {
-        return Math.max(0, capacityBytes - usedBytes);
+    /** The bytes that can still be written. */
+    public long freeBytes() {
+        return Math.max(0, capacityBytes - usedBytes - foreignBytes);
     }
 
     void used(long moreBytes) {

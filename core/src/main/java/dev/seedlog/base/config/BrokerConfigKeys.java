@@ -205,6 +205,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_BROKER_MAX_REPLICAS = key("seedlog.broker.max.replicas");
     public static final ConfigKey SEEDLOG_CLUSTER_ID = key("seedlog.cluster.id");
     public static final ConfigKey SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS = key("seedlog.directory.epoch.interval.ms");
+    public static final ConfigKey SEEDLOG_DISK_RESERVE_BYTES = key("seedlog.disk.reserve.bytes");
     public static final ConfigKey SEEDLOG_FILE_ACCESS = key("seedlog.file.access");
     public static final ConfigKey SEEDLOG_FORMAT_SCRAM_CREDENTIALS = key("seedlog.format.scram.credentials");
     public static final ConfigKey SEEDLOG_FSYNC_ACKS = key("seedlog.fsync.acks");

@@ -22,6 +22,31 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
+    /** The free space of a log directory has fallen below its reserve. */
+    record RanShortOfRoom(String path, long freeBytes, long resumeBytes) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Log directory {}: {} bytes are free, fewer than seedlog.disk.reserve.bytes; its replicas take no"
+                    + " records until {} are. See specs/guides/repair.md", path, freeBytes, resumeBytes);
+        }
+    }
+
+    /** A log directory is no longer short of room. */
+    record RegainedRoom(String path, long freeBytes) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Log directory {}: {} bytes are free; its replicas take records again", path, freeBytes);
+        }
+    }
+
+    /** A node starts on a full disk. */
+    record ReleasedBallast(String path, long freeBytes) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Log directory {}: only {} bytes are free; deleted its ballast file to start", path, freeBytes);
+        }
+    }
+
     /** A log directory cannot be opened. */
     record DirectoryUnreadable(String path, @Nullable String reason) implements NodeEvent {
         @Override

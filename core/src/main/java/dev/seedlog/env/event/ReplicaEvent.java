@@ -122,4 +122,12 @@ public sealed interface ReplicaEvent extends PartitionEvent {
             to.error("Partition {}: cannot move to {}: {}; retrying in 10 s", partition, target, reason);
         }
     }
+
+    /** A leader has resigned, because its log directory is short of room. */
+    record HandedOver(TopicPartition partition, String directory, int leaderId) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Partition {}: broker {} leads now, because {} is short of room", partition, leaderId, directory);
+        }
+    }
 }

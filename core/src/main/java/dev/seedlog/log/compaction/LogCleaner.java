@@ -16,8 +16,10 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +44,8 @@ public final class LogCleaner {
     private final CleanerMetrics metrics;
     /** The logs that cannot be compacted, with the size of their dirty part. */
     private final Map<PartitionLog, Long> uncleanable = new LinkedHashMap<>();
+    /** The logs whose compaction was abandoned. A large one without room must not keep the others waiting. */
+    private final Set<PartitionLog> postponed = new LinkedHashSet<>();
     private CleanerConfig settings;
     private @Nullable LogCompaction current;
     private @Nullable PartitionLog currentLog;
@@ -142,6 +146,8 @@ public final class LogCleaner {
         boolean done = requireCurrent().isDone();
         if (done) {
             metrics.ended();
+        } else {
+            postponed.add(requireCurrentLog());
         }
         current = null;
         currentLog = null;
@@ -160,6 +166,7 @@ public final class LogCleaner {
         }
         List<PartitionLog> all = logs.get();
         uncleanable.keySet().retainAll(all);
+        postponed.retainAll(all);
         metrics.look();
         PartitionLog dirtiest = null;
         CleanableRange chosen = null;
@@ -167,11 +174,16 @@ public final class LogCleaner {
             CleanableRange range = isCleanable(log) ? rangeOf(log) : null;
             if (range != null) {
                 metrics.seen(range);
-                if (range.isDue(log.config().compaction()) && (chosen == null || range.ratio() > chosen.ratio())) {
+                if (range.isDue(log.config().compaction()) && !postponed.contains(log)
+                        && (chosen == null || range.ratio() > chosen.ratio())) {
                     dirtiest = log;
                     chosen = range;
                 }
             }
+        }
+        if (dirtiest == null && !postponed.isEmpty()) {
+            postponed.clear();
+            return choose();
         }
         if (dirtiest != null) {
             metrics.begin();

@@ -350,6 +350,9 @@ final class LogCompaction implements OngoingCompaction {
         BufferSlice left = filter.filter(batch, isDiscarded);
         isInBatch = left == BatchFilter.UNFINISHED;
         if (left != null && !isInBatch) {
+            if (!log.context().space().tryTakeForCompaction(left.lengthBytes())) {
+                throw new DiskException(DiskException.Kind.NO_SPACE, log.directory(), "no room for the copy", null);
+            }
             requireOutput().add(left);
             workedBytes += left.lengthBytes();
             metrics.written(left.lengthBytes());

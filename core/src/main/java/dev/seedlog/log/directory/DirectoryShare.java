@@ -19,6 +19,7 @@ import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.log.segment.DirectoryLimits;
+import dev.seedlog.log.segment.DirectorySpace;
 import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.metric.MetricTimer;
 import java.util.ArrayList;
@@ -256,5 +257,10 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     @Override
     public TurnWrites turnWrites() {
         return turnWrites;
+    }
+
+    @Override
+    public DirectorySpace space() {
+        return context.space();
     }
 }

@@ -29,6 +29,7 @@ import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.recovery.LogRecovery;
 import dev.seedlog.log.recovery.RecoveryHints;
 import dev.seedlog.log.segment.DirectoryLimits;
+import dev.seedlog.log.segment.DirectorySpace;
 import dev.seedlog.log.segment.LogContext;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,6 +83,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private final DirectoryOffsets offsets;
     private final TurnWrites turnWrites = new TurnWrites();
     private final LogDeleter deleter;
+    private final Ballast ballast;
     private final DurabilityMarker run;
     private final DirectoryEpoch directoryEpoch;
     private final PeriodicCheckpoints periodicCheckpoints;
@@ -121,6 +123,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         this.context = new LogContext(env, health, this, limits);
         this.offsets = new DirectoryOffsets(env.disk(), path);
         this.deleter = new LogDeleter(context, () -> state == State.OPEN, this::forget);
+        this.ballast = new Ballast(context, () -> state == State.OPEN);
         this.periodicCheckpoints = new PeriodicCheckpoints(env, offsets, health, intervals, () -> state == State.OPEN);
     }
 
@@ -139,6 +142,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             }
             MetaProperties before = DirectoryIdentity.read(env.disk(), path);
             identity = owner.resolve(path, before);
+            ballast.releaseIfFull();
             boolean marked = readMarker();
             run.load(marked, stoppedAtBrokerEpoch);
             directoryEpoch.load();
@@ -233,6 +237,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             }
             state = State.OPEN;
             periodicCheckpoints.start();
+            ballast.start();
             listener.onOpen(this);
         }
     }
@@ -546,5 +551,10 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     @Override
     public Probes probes() {
         return context.probes();
+    }
+
+    @Override
+    public DirectorySpace space() {
+        return context.space();
     }
 }

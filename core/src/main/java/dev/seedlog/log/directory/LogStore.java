@@ -12,6 +12,7 @@ import dev.seedlog.log.file.CleanerCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.recovery.LogRecovery;
+import dev.seedlog.log.segment.DirectorySpace;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ public interface LogStore extends CleanerCheckpoints {
 
     /** Whether it is online, as this shard knows it. */
     DirectoryHealth health();
+
+    /** Its free space, as this shard knows it. */
+    DirectorySpace space();
 
     /** The probes of this shard. */
     Probes probes();

@@ -45,6 +45,8 @@ public final class LogFileNames {
     public static final String RUN = ".seedlog_run";
     /** The epoch of a log directory. Only Seedlog has this file. */
     public static final String EPOCH = ".seedlog_epoch";
+    /** The file that a start on a full disk deletes. */
+    public static final String BALLAST = ".seedlog_ballast";
     public static final String CUT = ".seedlog_cut";
     /** Exists after a replica has deleted records that stay readable in an object store. */
     public static final String TIERED = ".seedlog_tiered";

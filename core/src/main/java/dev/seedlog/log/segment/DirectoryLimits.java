@@ -8,11 +8,13 @@ import dev.seedlog.env.Shards;
  *
  * @param maxOpenFiles the number of unused log files that stay open
  * @param segmentHeapBytes the heap above which small segments do not roll
+ * @param reserveBytes the free space that records leave, or {@link DirectorySpace#DERIVED_RESERVE}
+ * @param writers the shards times the log directories, all of which may write to one volume
  */
-public record DirectoryLimits(int maxOpenFiles, long segmentHeapBytes) {
+public record DirectoryLimits(int maxOpenFiles, long segmentHeapBytes, long reserveBytes, int writers) {
 
-    /** The limits of the only shard and directory of a process with the default memory. */
+    /** The limits of the only shard and directory of a process with the default memory and no reserve. */
     public static DirectoryLimits ofOpenFiles(int maxOpenFiles) {
-        return new DirectoryLimits(maxOpenFiles, HeapShare.SEGMENTS.of(Shards.DEFAULT_MEMORY_BYTES));
+        return new DirectoryLimits(maxOpenFiles, HeapShare.SEGMENTS.of(Shards.DEFAULT_MEMORY_BYTES), 0, 1);
     }
 }

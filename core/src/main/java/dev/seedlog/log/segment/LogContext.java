@@ -30,6 +30,7 @@ public final class LogContext {
     private final PendingRolls rolls;
     private final SegmentBudget segments;
     private final MetricTimer flushes;
+    private final DirectorySpace space;
 
     /**
      * Creates the context of a shard's logs in a directory.
@@ -48,6 +49,7 @@ public final class LogContext {
         this.rolls = new PendingRolls(limits.maxOpenFiles());
         this.segments = new SegmentBudget(limits.segmentHeapBytes(), env.clock());
         this.flushes = new MetricTimer(env.clock()::nanoTime);
+        this.space = new DirectorySpace(env.disk(), health, limits);
     }
 
     /** The shard's disk. */
@@ -127,5 +129,10 @@ public final class LogContext {
     /** Whether the directory is online. */
     public DirectoryHealth health() {
         return health;
+    }
+
+    /** The directory's free space. */
+    public DirectorySpace space() {
+        return space;
     }
 }

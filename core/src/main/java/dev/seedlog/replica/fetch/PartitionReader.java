@@ -21,6 +21,7 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.replica.served.ServedPartition;
+import dev.seedlog.replica.served.ShortageField;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
@@ -226,6 +227,7 @@ public final class PartitionReader {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
                 PartitionLeader leader = (PartitionLeader) partition.requireServed();
                 try {
+                    leader.room().onFetch(reader.brokerId(), ShortageField.in(wanted.unknownTaggedFields()));
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
                 } catch (RuntimeException | StackOverflowError e) {
@@ -312,7 +314,7 @@ public final class PartitionReader {
             boolean minOneBatch) {
         PartitionLeader leader = (PartitionLeader) partition.requireServed();
         long offset = partition.requested().wanted().fetchOffset();
-        if (leader.isThrottled(reader.brokerId())) {
+        if (leader.isThrottled(reader.brokerId()) || leader.room().isPaused(reader.brokerId())) {
             partition.throttle();
             return leader.readNothing(offset);
         }

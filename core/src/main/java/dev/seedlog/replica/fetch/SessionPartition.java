@@ -3,6 +3,7 @@ package dev.seedlog.replica.fetch;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.replica.served.ServedPartition;
+import dev.seedlog.replica.served.ShortageField;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
@@ -61,7 +62,8 @@ public final class SessionPartition {
     final void want(FetchRequest.FetchPartition newWanted) {
         // A session is charged a fixed size for each partition, and a client can make unknown fields large.
         wanted = newWanted.unknownTaggedFields().isEmpty() ? newWanted
-                : newWanted.toBuilder().unknownTaggedFields(List.of()).build();
+                : newWanted.toBuilder().unknownTaggedFields(ShortageField.retain(newWanted.unknownTaggedFields()))
+                        .build();
         if (sendsOffsets()) {
             recordResponse(newWanted.highWatermark(), newWanted.logStartOffset());
         }

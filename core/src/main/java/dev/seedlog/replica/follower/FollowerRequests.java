@@ -1,6 +1,7 @@
 package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.replica.served.ShortageField;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchRequest.FetchPartition;
 import dev.seedlog.wire.message.FetchRequest.FetchTopic;
@@ -57,6 +58,7 @@ final class FollowerRequests {
                 .currentLeaderEpoch(partition.leaderEpoch()).fetchOffset(partition.fetchOffset())
                 .lastFetchedEpoch(partition.lastEpoch()).logStartOffset(partition.log().logStartOffset())
                 .partitionMaxBytes(settings.partitionMaxBytes()).highWatermark(partition.log().highWatermark())
+                .unknownTaggedFields(ShortageField.of(partition.log()))
                 .build();
     }
 

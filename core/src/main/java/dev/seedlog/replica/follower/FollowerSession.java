@@ -29,6 +29,7 @@ final class FollowerSession {
     private final Set<PartitionKey> atDisk = new LinkedHashSet<>();
     private int id = NONE;
     private int epoch;
+    private boolean repeatsAll;
 
     /** Creates a closed session. */
     FollowerSession(FollowerRequests requests) {
@@ -46,6 +47,9 @@ final class FollowerSession {
         List<FollowedPartition> wanted = new ArrayList<>();
         List<PartitionKey> forgotten = new ArrayList<>();
         int count = members.size();
+        if (repeatsAll) {
+            changed.addAll(all.keySet());
+        }
         for (PartitionKey key : epoch == 0 ? all.keySet() : changed) {
             FollowedPartition partition = all.get(key);
             if (partition != null && partition.isAtDisk()) {
@@ -54,7 +58,7 @@ final class FollowerSession {
                 atDisk.remove(key);
             }
             if (partition != null && partition.isReady()) {
-                if (partition.movedInSession()) {
+                if (repeatsAll || partition.movedInSession()) {
                     wanted.add(partition);
                     count += members.contains(key) ? 0 : 1;
                 }
@@ -76,8 +80,14 @@ final class FollowerSession {
             }
         }
         changed.clear();
+        repeatsAll = false;
         return requests.fetch(brokerEpoch, id, epoch, wanted, forgotten,
                 atDisk.isEmpty() ? Integer.MAX_VALUE : SHORT_WAIT_MS);
+    }
+
+    /** Makes the next fetch name all partitions, even those whose offsets have not changed. */
+    void repeatAll() {
+        repeatsAll = true;
     }
 
     /** Records a successful response with the leader's session id. */

@@ -181,6 +181,10 @@ final class ReplicaFetcher {
         changed.add(PartitionKey.of(partition));
     }
 
+    void onRoomChanged() {
+        session.repeatAll();
+    }
+
     /** The log start offset has advanced. */
     void onStartMoved(FollowedPartition partition) {
         changed.add(PartitionKey.of(partition));
@@ -277,6 +281,8 @@ final class ReplicaFetcher {
             touched.add(partition);
         } else if (error != ErrorCode.NONE) {
             fail(partition, error);
+        } else if (!FollowerRoom.tryTake(partition, data)) {
+            backOff(partition, "its log directory has no room");
         } else if (data.divergingEpoch().endOffset() >= 0) {
             env.probes().hit("replica.diverged");
             partition.truncate(new EpochEnd(data.divergingEpoch().epoch(), data.divergingEpoch().endOffset()),

@@ -84,6 +84,10 @@ public interface ReplicaFetcherManager {
     default void retryRepair(PartitionLog log) {
     }
 
+    /** A log directory has run short of room, or has room again. The next fetches say so. */
+    default void onRoomChanged() {
+    }
+
     /** Stops following a partition. */
     void unfollow(PartitionLog log);
 

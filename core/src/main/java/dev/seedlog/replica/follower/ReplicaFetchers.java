@@ -103,6 +103,11 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     }
 
     @Override
+    public void onRoomChanged() {
+        byLeader.values().forEach(ReplicaFetcher::onRoomChanged);
+    }
+
+    @Override
     public void unfollow(PartitionLog log) {
         Followed followed = byLog.remove(log);
         if (followed != null) {

@@ -26,6 +26,7 @@ final class FollowerProgress {
     private long caughtUpNanos;
     private boolean metDamage;
     private long metDamageNanos;
+    private @Nullable String shortDirectory;
     /** The follower's session while the partition is idle in it; otherwise null. */
     private @Nullable FollowerLiveness idleSession;
 
@@ -146,5 +147,18 @@ final class FollowerProgress {
     /** Whether the follower is caught up, or was within the last {@code lagNanos}. */
     boolean isCaughtUp(long leaderEndOffset, long nowNanos, long lagNanos) {
         return endOffset == leaderEndOffset || everCaughtUp && nowNanos - caughtUpNanos() <= lagNanos;
+    }
+
+    /** The follower's log directory if it was short of room at the last fetch; otherwise null. */
+    @Nullable String shortDirectory() {
+        return shortDirectory;
+    }
+
+    void setShortDirectory(@Nullable String directory) {
+        shortDirectory = directory;
+    }
+
+    boolean isShortOfRoom() {
+        return shortDirectory != null;
     }
 }

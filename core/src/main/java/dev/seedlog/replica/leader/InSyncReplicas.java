@@ -183,7 +183,8 @@ final class InSyncReplicas {
     /** Whether the high watermark waits for a follower. */
     boolean counts(FollowerProgress follower, long logEnd) {
         return isInMaximal(follower.brokerId())
-                || follower.isCaughtUp(logEnd, context.nowNanos(), context.lagNanos()) && mayJoin(follower);
+                || follower.isCaughtUp(logEnd, context.nowNanos(), context.lagNanos()) && mayJoin(follower)
+                        && !follower.isShortOfRoom();
     }
 
     /** The followers in the committed ISR that have {@code offset}, or whose log ends there. */
@@ -250,6 +251,11 @@ final class InSyncReplicas {
             }
         }
         return kept.size() == committed.size() ? null : propose(kept);
+    }
+
+    /** Proposes the ISR without one member. */
+    List<BrokerState> shrinkBy(FollowerProgress follower) {
+        return propose(committed.stream().filter(id -> id != follower.brokerId()).toList());
     }
 
     /** Proposes the current ISR, to confirm the leadership. */

@@ -40,6 +40,7 @@ public final class LeaderAppender {
     private final RecordBatch batchView = new RecordBatch();
     private final MutableRecordBatch mutableView = new MutableRecordBatch();
     private final BatchBuilder builder;
+    private final RejectedFirstBatches firstBatches = new RejectedFirstBatches();
 
     /** Creates the appender with a shard's codecs and budgets. */
     public LeaderAppender(Clock clock, Probes probes, Codecs codecs, TurnBudget budget, ProducerBudget producers) {
@@ -91,24 +92,32 @@ public final class LeaderAppender {
             return AppendOutcome.rejected(requireNonNull(leader.ended()), null);
         }
         AppendOutcome outcome;
-        if (acks == Acks.ALL && !leader.hasMinInsyncReplicas()) {
+        if (acks == Acks.ALL && !leader.hasMinInsyncReplicas() && leader.room().shortage(acks) == null) {
             outcome = notEnoughInSync(leader);
         } else if (preparation.advance()) {
             outcome = preparation.rejection() != null ? preparation.rejection()
-                    : append(leader, preparation, verification);
+                    : append(leader, preparation, acks, verification);
         } else {
             return AppendOutcome.UNFINISHED;
         }
         return produced.count(leader.log().partition().topic(), preparation.received(), outcome);
     }
 
-    private AppendOutcome append(PartitionLeader leader, BatchPreparation prepared,
+    private AppendOutcome append(PartitionLeader leader, BatchPreparation prepared, Acks acks,
             @Nullable TransactionVerification verification) {
         BufferSlice stored = prepared.stored(mutableView);
         RecordBatch batch = batchView.wrap(stored.buffer(), stored.offset());
         ErrorCode rejection = batch.isTransactional() ? rejectionOf(leader, batch, verification) : null;
         if (rejection != null) {
             return AppendOutcome.rejected(rejection, null);
+        }
+        AppendOutcome withoutRoom = leader.room().admit(stored.lengthBytes(), acks);
+        if (withoutRoom != null) {
+            firstBatches.onRejected(leader, batch);
+            return withoutRoom;
+        }
+        if (!firstBatches.admit(leader, batch)) {
+            return AppendOutcome.rejected(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, null);
         }
         AppendOutcome overLimit = batch.hasProducerId() ? admitProducer(leader, batch.producerId()) : null;
         if (overLimit != null) {

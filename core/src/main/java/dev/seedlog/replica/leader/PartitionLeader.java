@@ -42,6 +42,7 @@ public final class PartitionLeader extends ServedPartition {
     private final WaitList waiters = new WaitList();
     private final LeaderAppender appender;
     private final IsrProposer proposer;
+    private final PartitionRoom room;
     private TopicSettings settings;
     private @Nullable ErrorCode end;
 
@@ -54,6 +55,7 @@ public final class PartitionLeader extends ServedPartition {
         this.verifications = new TransactionVerifications(log.producers());
         this.appender = context.appender();
         this.proposer = new IsrProposer(this, log, context);
+        this.room = new PartitionRoom(this, log, context);
         begin(image);
         if (settings.flushedAcks() && log.flushedEndOffset() < log.logEndOffset()) {
             log.requestFlush();
@@ -82,6 +84,11 @@ public final class PartitionLeader extends ServedPartition {
 
     TransactionVerifications verifications() {
         return verifications;
+    }
+
+    /** The rules for replicas that are short of room. */
+    public PartitionRoom room() {
+        return room;
     }
 
     IsrProposer proposer() {
@@ -167,7 +174,7 @@ public final class PartitionLeader extends ServedPartition {
         return replicas.status(minInsyncReplicas());
     }
 
-    private int minInsyncReplicas() {
+    int minInsyncReplicas() {
         return Math.min(settings.minInsyncReplicas(), replicas.replicaCount());
     }
 
@@ -283,7 +290,8 @@ public final class PartitionLeader extends ServedPartition {
         long before = follower.endOffset();
         long startBefore = follower.startOffset();
         follower.fetched(brokerEpoch, offset, logStartOffset, log.logEndOffset(), context.nowNanos());
-        if (replicas.mayExpand(follower) && offset >= highWatermark() && offset >= epochStartOffset) {
+        if (replicas.mayExpand(follower) && offset >= highWatermark() && offset >= epochStartOffset
+                && !room.isPaused(brokerId)) {
             proposer.proposeChange(replicas.expandBy(follower));
         }
         if (before != offset && advanceHighWatermark() || startBefore != logStartOffset) {

@@ -6,7 +6,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.controller.TopicNames;
-import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.PartitionImage;

@@ -2,7 +2,6 @@ package dev.seedlog.server.group;
 
 import dev.seedlog.controller.TopicNames;
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.GroupRecord;
@@ -12,6 +11,7 @@ import dev.seedlog.group.streams.StreamsHeartbeatResult;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.request.RequestContext;

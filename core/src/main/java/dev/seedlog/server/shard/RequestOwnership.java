@@ -2,7 +2,7 @@ package dev.seedlog.server.shard;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.server.pipeline.ShardOwnership;

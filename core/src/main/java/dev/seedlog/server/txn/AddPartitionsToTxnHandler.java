@@ -2,10 +2,10 @@ package dev.seedlog.server.txn;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.machine.ProducerIdAndEpoch;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.ResultCollector;

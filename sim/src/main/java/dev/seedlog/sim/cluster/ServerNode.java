@@ -3,6 +3,7 @@ package dev.seedlog.sim.cluster;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.NodeProgram;
@@ -44,6 +45,8 @@ public final class ServerNode {
             "kafka.controller:type=KafkaController,name=ActiveControllerCount";
 
     private static final long SECTOR_BYTES = 512;
+    /** Simulated workloads write kilobytes. The default would also give each directory megabytes of ballast. */
+    private static final String RESERVE_BYTES = "65536";
     private static final String METADATA_LOG_DIR = "metadata.log.dir";
     private static final String PROTOCOLS = "listener.security.protocol.map";
 
@@ -75,6 +78,7 @@ public final class ServerNode {
         this.totals = totals;
         this.features = plan.settings().features();
         this.settings = new TreeMap<>(plan.settings().node());
+        settings.putIfAbsent(BrokerConfigKeys.SEEDLOG_DISK_RESERVE_BYTES.name(), RESERVE_BYTES);
         topology = plan.topology();
         settings.putAll(topology.settings(member, controllerPort));
         addListenerForUsers();

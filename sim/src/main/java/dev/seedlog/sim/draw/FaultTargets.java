@@ -2,8 +2,8 @@ package dev.seedlog.sim.draw;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.RandomSource;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.workload.admin.SetupProgram;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;

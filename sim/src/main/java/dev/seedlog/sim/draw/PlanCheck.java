@@ -1,6 +1,6 @@
 package dev.seedlog.sim.draw;
 
-import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.plan.AdminPlan;
 import dev.seedlog.sim.workload.plan.ClientPlan;

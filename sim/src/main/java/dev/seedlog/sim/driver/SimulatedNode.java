@@ -404,6 +404,7 @@ public final class SimulatedNode implements ClusterNode {
         // Cancels a kill or pause that waits for a write.
         machine().inWritingTurn(() -> {});
         disk().faults().clear();
+        disk().vacate();
         disk().setCapacity(options.disk().capacityBytes());
         if (!cluster.hasNemesis() && disk().faults().failed() > diskErrorsAtStart) {
             watchedIncarnation = NO_PROCESS;

@@ -22,6 +22,7 @@ public record NodeFaults(Operator operator, ProcessFaults processes, ServerDiskF
         Operator operator = new Operator(server, site, machines.budget(), recorder);
         LogDamage damage = new LogDamage(site, server, operator, recorder, machines.budget());
         operator.beforeStart(damage::beforeStart);
+        server.node().disk().observeAppends(new ReserveWatch(server, recorder)::onAppend);
         return new NodeFaults(operator, new ProcessFaults(site, server, operator, machines),
                 new ServerDiskFaults(site, server, operator, machines), damage,
                 new DiskLoss(site, server, operator, machines), new CheckpointLoss(site, server, operator));

@@ -20,7 +20,6 @@ final class ServerDiskFaults {
     private static final int NOTICED_WITHIN_MS = 4_000;
     private static final int MAX_ERRORS = 3;
     private static final int MAX_FREE_BYTES = 40_000;
-    private static final long PLENTY_BYTES = 1L << 33;
 
     private final FaultSite site;
     private final ServerNode server;
@@ -64,7 +63,9 @@ final class ServerDiskFaults {
 
     FaultOutcome fill(long nanos, RandomSource random) {
         int free = random.nextInt(1 + random.nextInt(MAX_FREE_BYTES));
-        return begin(FaultKind.FULL_DISK, nanos, random, () -> disk().setCapacity(disk().usedBytes() + free));
+        // Above the reserve, the node's own records fill the disk.
+        long reserve = random.nextInt(2) == 0 ? ReserveWatch.reserveBytesOf(server) : 0;
+        return begin(FaultKind.FULL_DISK, nanos, random, () -> disk().fillUpTo(reserve + free));
     }
 
     private static int rate(RandomSource random) {
@@ -84,7 +85,7 @@ final class ServerDiskFaults {
         DiskFaults faults = disk().faults().where(where).atMost(1 + random.nextInt(MAX_ERRORS));
         error = site.episodes().begin(kind, () -> {
             faults.failReads(0).failWrites(0).failFlushes(0).where(path -> true).atMost(Long.MAX_VALUE);
-            disk().setCapacity(PLENTY_BYTES);
+            disk().vacate();
         });
         int looks = (int) (nanos / FaultSite.MILLI / LOOK_EVERY_MS) + 1;
         look(random, error, looks);

@@ -1,12 +1,12 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.QuorumEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.MetadataPartition;

@@ -1,11 +1,11 @@
 package dev.seedlog.sim.report;
 
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.PartitionEvent;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataChange;
 import java.util.ArrayDeque;
 import java.util.Collection;

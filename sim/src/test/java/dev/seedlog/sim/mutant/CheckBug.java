@@ -106,6 +106,9 @@ enum CheckBug {
     /** A broker stops if it is not registered within 40 ms. */
     REGISTERED_SOON_OR_NEVER("node-exit", "kill",
             Bug.in("node.BrokerTiming", "registrationTimeoutMs/0", PlantedBugs.FortyMillis.class)),
+    /** A broker never measures its free space. */
+    SPACE_NEVER_MEASURED("reserve-taken", "full-disk",
+            Bug.in("log.segment.DirectorySpace", "measure/0", PlantedBugs.Nothing.class)),
     /** A client stops when it receives a corrupt batch. */
     DAMAGE_IS_FATAL("client-failed", "bit-rot",
             Bug.in("client.fetch.FetchDecoder", "damaged/0", PlantedClientBugs.DamageIsFatal.class)),

@@ -2,9 +2,9 @@ package dev.seedlog.sim.property;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.coordinator.InternalTopics;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.FaultDraw;

@@ -124,7 +124,7 @@ final class TopicClient {
         return request(new BufferSlice(bytes, 0, bytes.capacity()), acks, version);
     }
 
-    private ProduceRequest request(BufferSlice batch, short acks, int version) {
+    ProduceRequest request(BufferSlice batch, short acks, int version) {
         var partition = ProduceRequest.PartitionProduceData.builder().records(Payload.of(batch)).build();
         var topic = version < FIRST_PRODUCE_BY_ID
                 ? ProduceRequest.TopicProduceData.builder().name(name)

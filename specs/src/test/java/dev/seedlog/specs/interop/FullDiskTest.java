@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node on a real file system that is full. The test needs the permission to mount one. */
+/** A node without a reserve on a real file system that is full. The test needs the permission to mount one. */
 @Tag("slow")
 class FullDiskTest {
 
@@ -69,6 +69,7 @@ class FullDiskTest {
     void theDirectoryGoesOfflineAndNoAcknowledgedRecordIsLost() throws Exception {
         DataDirectory directory = new DataDirectory(folder);
         directory.set("log.dirs", directory.path() + "," + small);
+        directory.set("seedlog.disk.reserve.bytes", "0");
         try (ForkedJvm node = directory.startSeedlog()) {
             try (Admin admin = admin(directory)) {
                 admin.createTopics(List.of(new NewTopic("t", PARTITIONS, (short) 1))).all().get(30, TimeUnit.SECONDS);

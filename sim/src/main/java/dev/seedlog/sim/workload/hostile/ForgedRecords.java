@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.hostile;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
-import dev.seedlog.coordinator.InternalTopics;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;

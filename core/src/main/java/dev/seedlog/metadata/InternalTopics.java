@@ -1,4 +1,4 @@
-package dev.seedlog.coordinator;
+package dev.seedlog.metadata;
 
 import java.util.List;
 

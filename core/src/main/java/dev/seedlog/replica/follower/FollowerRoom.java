@@ -1,0 +1,46 @@
+package dev.seedlog.replica.follower;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.InternalTopics;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.FetchResponse;
+
+/**
+ * Asks for room before a follower applies a response. Usually the leader has stopped sending records by then. But a
+ * response may be in flight, and a leader of Kafka or of an earlier release ignores the shortage.
+ */
+final class FollowerRoom {
+
+    private FollowerRoom() {
+    }
+
+    /** Returns false if the response must be dropped. Markers and current commits may use the whole reserve. */
+    static boolean tryTake(FollowedPartition partition, FetchResponse.PartitionData data) {
+        PartitionLog log = partition.log();
+        long divergingOffset = data.divergingEpoch().endOffset();
+        if (divergingOffset >= 0) {
+            // A truncation may set aside a copy of the end of one segment.
+            return divergingOffset >= log.logEndOffset() || log.space().hasSpare(log.sizeBytes())
+                    || Math.min(log.config().segmentBytes(),
+                            new LocalTier(log).bytesFrom(divergingOffset)) <= log.space().freeBytes() / 2;
+        }
+        if (!(data.records() instanceof Payload.Bytes bytes) || log.space().tryTake(bytes.sizeBytes())) {
+            return true;
+        }
+        return hasOnlyMarkers(bytes.slice())
+                || InternalTopics.contains(log.partition().topic()) && log.logEndOffset() >= data.highWatermark();
+    }
+
+    private static boolean hasOnlyMarkers(BufferSlice batches) {
+        BatchCursor cursor = new BatchCursor().wrap(batches.buffer(), batches.offset(), batches.lengthBytes());
+        while (cursor.next() == BatchCursor.Step.BATCH) {
+            if (!cursor.batch().isControl()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

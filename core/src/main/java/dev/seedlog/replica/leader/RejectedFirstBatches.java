@@ -1,0 +1,50 @@
+package dev.seedlog.replica.leader;
+
+import dev.seedlog.record.RecordBatch;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Keeps the order of idempotent producers whose first batch was rejected for lack of room. A log accepts any sequence
+ * of a producer that it does not know. So when room returns, a later batch in flight could overtake the retry.
+ */
+final class RejectedFirstBatches {
+
+    /** The limit for a shard. Beyond it, the oldest rejection is forgotten. */
+    private static final int MAX_PRODUCERS = 4_096;
+
+    /** The lowest rejected sequence, by {@link #keyOf}. */
+    private final Map<String, Integer> sequences = new LinkedHashMap<>();
+
+    void onRejected(PartitionLeader leader, RecordBatch batch) {
+        if (isOfUnknownProducer(leader, batch)) {
+            sequences.merge(keyOf(leader, batch), batch.baseSequence(), Math::min);
+            if (sequences.size() > MAX_PRODUCERS) {
+                sequences.remove(sequences.keySet().iterator().next());
+            }
+        }
+    }
+
+    /** Whether a batch overtakes no rejected one. Then its producer is forgotten here, because the log will know it. */
+    boolean admit(PartitionLeader leader, RecordBatch batch) {
+        if (sequences.isEmpty() || !isOfUnknownProducer(leader, batch)) {
+            return true;
+        }
+        String key = keyOf(leader, batch);
+        if (batch.baseSequence() > sequences.getOrDefault(key, Integer.MAX_VALUE)) {
+            return false;
+        }
+        sequences.remove(key);
+        return true;
+    }
+
+    private static boolean isOfUnknownProducer(PartitionLeader leader, RecordBatch batch) {
+        return batch.hasProducerId() && !leader.log().producers().isKnown(batch.producerId());
+    }
+
+    /** In another leader epoch, another broker may have accepted the retry. */
+    private static String keyOf(PartitionLeader leader, RecordBatch batch) {
+        return leader.log().topicId() + "/" + leader.log().partition().partition() + "/" + leader.leaderEpoch() + "/"
+                + batch.producerId() + "/" + batch.producerEpoch();
+    }
+}

@@ -1,0 +1,16 @@
+package dev.seedlog.sim.tier;
+
+import org.junit.jupiter.api.Test;
+
+/** A directory that is short of room does not wait for local retention. */
+class TieringOnAFullDiskTest {
+
+    @Test
+    void uploadedSegmentsAreDeletedFirst() {
+        try (var t = TieredTopic.cluster(1, "seedlog.disk.reserve.bytes", "200000")
+                .create("local.retention.bytes", "-2")) {
+            t.produce(45).awaitUploaded(40).leader().disk().fillUpTo(150_000);
+            t.awaitLocalStart(40).expectReadsFrom(0);
+        }
+    }
+}
