@@ -1,6 +1,7 @@
 package dev.seedlog.log;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.metric.MetricName;
@@ -9,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +47,11 @@ public final class SetAsideCleaner {
      * @param maxBytes {@code seedlog.set.aside.max.bytes}
      */
     public SetAsideCleaner(ShardEnv env, Supplier<List<PartitionLog>> logs, List<String> logDirectories,
+            Predicate<Uuid> isTopicDeleted,
             long maxBytes) {
         this.logs = logs;
         this.maxBytes = maxBytes;
-        this.directories = new SetAsideDirectories(env, logDirectories);
+        this.directories = new SetAsideDirectories(env, logDirectories, isTopicDeleted);
         this.timer = env.timers().create("set-aside cleaner", this::advance);
     }
 

@@ -2,31 +2,46 @@ package dev.seedlog.log;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
+import dev.seedlog.env.event.NodeEvent;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.PartitionMetadata;
+import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.file.StrayFiles;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures the set-aside bytes that belong to no replica, once a minute: whole logs, and files of the metadata log if
- * it is in a log directory. They are never deleted.
+ * it is in a log directory. A set-aside log is deleted only if the metadata records the deletion of its topic.
  */
 final class SetAsideDirectories {
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(SetAsideDirectories.class);
     private static final long INTERVAL_NANOS = Nanos.ofSeconds(60);
 
     private final Disk disk;
     private final List<String> logDirectories;
+    private final Predicate<Uuid> isTopicDeleted;
+    private final Probes probes;
     private final Timer timer;
     private final ArrayDeque<String> left = new ArrayDeque<>();
     private long measuredBytes;
     private long sizeBytes;
 
-    SetAsideDirectories(ShardEnv env, List<String> logDirectories) {
+    SetAsideDirectories(ShardEnv env, List<String> logDirectories, Predicate<Uuid> isTopicDeleted) {
+        this.isTopicDeleted = isTopicDeleted;
+        this.probes = env.probes();
         this.disk = env.disk();
         this.logDirectories = logDirectories;
         this.timer = env.timers().create("set-aside directories", this::advance);
@@ -53,7 +68,7 @@ final class SetAsideDirectories {
         if (directory == null) {
             measuredBytes = 0;
             logDirectories.forEach(this::list);
-        } else {
+        } else if (!directory.endsWith(LogFileNames.STRAY) || !deleteWithTopic(directory)) {
             measuredBytes += StrayFiles.sum(StrayFiles.sizes(disk, directory,
                     name -> directory.endsWith(LogFileNames.STRAY) || name.endsWith(LogFileNames.STRAY)));
         }
@@ -61,6 +76,27 @@ final class SetAsideDirectories {
             sizeBytes = measuredBytes;
         }
         timer.startIn(left.isEmpty() ? INTERVAL_NANOS : 0);
+    }
+
+    /** Returns whether it has deleted the directory. The topic id goes last, so the next round completes the work. */
+    private boolean deleteWithTopic(String directory) {
+        String idPath = directory + "/" + LogFileNames.PARTITION_METADATA;
+        try {
+            byte[] bytes = SmallFiles.read(disk, idPath);
+            Uuid topicId = bytes == null ? Uuid.ZERO : PartitionMetadata.decode(idPath, bytes);
+            if (!isTopicDeleted.test(topicId)) {
+                return false;
+            }
+            probes.report(LOGGER, new NodeEvent.DeletesLogOfDeletedTopic(directory, topicId));
+            disk.list(directory).stream().map(entry -> directory + "/" + entry.name())
+                    .filter(path -> !path.equals(idPath)).forEach(disk::delete);
+            disk.delete(idPath);
+            disk.delete(directory);
+            return true;
+        } catch (DiskException | CorruptFileException e) {
+            LOGGER.debug("{} stays: {}", directory, e.getMessage());
+            return false;
+        }
     }
 
     private void list(String logDirectory) {

@@ -52,7 +52,7 @@ final class BackgroundTasks {
                 (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / shardCount,
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
         setAside = new SetAsideCleaner(env, replicas::compactableLogs,
-                env.shards().self() == 0 ? directories : List.of(),
+                env.shards().self() == 0 ? directories : List.of(), replicas::isTopicDeleted,
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SET_ASIDE_MAX_BYTES));
         IsrUpdates resignations = new IsrUpdates(env, config.nodeId(), () -> replicas.epoch(config.nodeId()),
                 controller);

@@ -152,6 +152,19 @@ public final class LogDirectories {
         }
     }
 
+    /** Deletes a log, and with its topic also its set-aside files. In an offline directory, it stays. */
+    void delete(PartitionLog log, boolean withTopic) {
+        try {
+            if (withTopic) {
+                of(log).deleteWithTopic(log);
+            } else {
+                of(log).delete(log);
+            }
+        } catch (LogDirectoryOffline e) {
+            LOG.warn("The deleted log of {} could not be renamed: {}", log.partition(), e.getMessage());
+        }
+    }
+
     /** Records that a log was opened or created in a directory. */
     void added(PartitionLog log) {
         counts.merge(of(log).path(), 1, Integer::sum);

@@ -6,6 +6,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.TopicTombstones;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -137,6 +138,14 @@ final class RecoveredLogs {
             }
         }
         return strays;
+    }
+
+    /** Removes and returns the logs of deleted topics, copies included. */
+    List<PartitionLog> takeDeleted(TopicTombstones deletedTopics) {
+        List<Found> deleted = loaded.values().stream().flatMap(List::stream)
+                .filter(found -> deletedTopics.contains(found.log.topicId())).toList();
+        deleted.forEach(found -> remove(found.log.partition(), found));
+        return deleted.stream().map(Found::log).toList();
     }
 
     private void remove(TopicPartition name, Found found) {

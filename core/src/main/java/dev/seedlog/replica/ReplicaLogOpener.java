@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.directory.StrayReason;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicTombstones;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -157,10 +159,15 @@ final class ReplicaLogOpener {
         }
     }
 
-    /**
-     * Renames logs that belong to no replica. Their topic was deleted or reassigned while this broker was down or
-     * crashing.
-     */
+    /** Deletes the logs of topics that were deleted while this broker was down. */
+    void deleteLogsOf(TopicTombstones deletedTopics) {
+        for (PartitionLog log : recovered.takeDeleted(deletedTopics)) {
+            log.probes().report(LOG, new NodeEvent.DeletesLogOfDeletedTopic(log.directory(), log.topicId()));
+            directories.delete(log, true);
+        }
+    }
+
+    /** Renames logs that belong to no replica: it was reassigned, or the metadata does not know their topic. */
     void renameStrayLogs() {
         for (PartitionLog stray : recovered.takeStrays()) {
             try {

@@ -8,13 +8,13 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
-import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.StorageImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metric.MetricName;
@@ -32,16 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The replicas of this broker on one shard (Kafka's ReplicaManager). It applies metadata changes, and writes the
  * appends of each turn. {@link ReplicaLogOpener} gives a replica its log, and {@link ReplicaRoles} its role.
  */
 public final class Replicas implements PartitionLog.Listener, BrokerRegistrations {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
 
     private final int brokerId;
     private final LogDirectories directories;
@@ -60,6 +56,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final ReplicaRoles roles;
     private final ReplicaLogOpener opener;
     private ClusterImage cluster = ClusterImage.EMPTY;
+    private StorageImage storage = StorageImage.EMPTY;
     private DamageListener repairs = DamageListener.NONE;
     private ReplicaListener tiers = ReplicaListener.NONE;
     private boolean started;
@@ -165,13 +162,20 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         return directories;
     }
 
+    /** Whether the metadata records the deletion of a topic. An unknown topic is not deleted. */
+    public boolean isTopicDeleted(Uuid topicId) {
+        return storage.deletedTopics().contains(topicId);
+    }
+
     /** Applies the first complete metadata image. */
     public void start(MetadataImage image) {
         cluster = image.cluster();
+        storage = image.storage();
         moves.supported(image.metadataVersion().hasDirectories());
         for (BrokerImage broker : cluster.brokers().values()) {
             locate(broker);
         }
+        opener.deleteLogsOf(storage.deletedTopics());
         image.topics().byId().values().forEach(topic -> topic.partitions()
                 .forEach((number, partition) -> follow(topic, number, partition)));
         started = true;
@@ -185,6 +189,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     public void apply(MetadataImage image, MetadataDelta delta) {
         write();
         cluster = image.cluster();
+        storage = image.storage();
         moves.supported(image.metadataVersion().hasDirectories());
         for (int changed : delta.brokers()) {
             locate(cluster.broker(changed));
@@ -413,24 +418,16 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         replication.directories().stopLogEnd(replica.id());
         moved.remove(replica);
         if (log != null) {
-            delete(log, replica, why == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            delete(log, why == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
         opener.onDeleted(replica);
     }
 
-    private void delete(PartitionLog log, Replica replica, boolean withTopic) {
+    private void delete(PartitionLog log, boolean withTopic) {
         byLog.remove(log);
         tiers.onDeleted(log);
         replication.following().unfollow(log);
         directories.removed(log);
-        try {
-            if (withTopic) {
-                directories.of(log).deleteWithTopic(log);
-            } else {
-                directories.of(log).delete(log);
-            }
-        } catch (LogDirectoryOffline e) {
-            LOG.warn("The deleted log of {} could not be renamed: {}", replica, e.getMessage());
-        }
+        directories.delete(log, withTopic);
     }
 }

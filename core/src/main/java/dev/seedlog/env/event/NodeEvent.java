@@ -2,6 +2,7 @@ package dev.seedlog.env.event;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,6 +62,14 @@ public sealed interface NodeEvent extends LoggedEvent {
         public void log(Logger to) {
             to.warn("{} has no log of {}, though its checkpoints know records of it: this broker registers as one"
                     + " that lost data", path, partitions);
+        }
+    }
+
+    /** A log has outlived its topic, because its broker was down or had set it aside. */
+    record DeletesLogOfDeletedTopic(String path, Uuid topicId) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.info("Deleting {}: the metadata records the deletion of its topic {}", path, topicId);
         }
     }
 

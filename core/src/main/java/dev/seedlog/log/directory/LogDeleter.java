@@ -117,11 +117,13 @@ public final class LogDeleter {
         for (DirectoryEntry entry : disk.list(directory)) {
             if (!withTopic && LogFileNames.isStraySegment(entry.name()) && !LogFileNames.isRefetched(entry.name())) {
                 kept.add(entry.name());
-            } else {
+            } else if (!entry.name().equals(LogFileNames.PARTITION_METADATA)) {
                 SmallFiles.deleteIfExists(disk, directory + "/" + entry.name());
             }
         }
         if (kept.isEmpty()) {
+            // Kept files need the topic id, to be deleted with their topic later.
+            SmallFiles.deleteIfExists(disk, directory + "/" + LogFileNames.PARTITION_METADATA);
             SmallFiles.deleteIfExists(disk, directory);
             return;
         }

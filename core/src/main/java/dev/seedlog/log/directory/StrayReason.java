@@ -6,7 +6,7 @@ import java.util.Locale;
 /** The reason why a log is set aside at the start. Its directory is renamed, and never changed again. */
 public enum StrayReason {
 
-    /** The metadata has no replica of the partition here: the topic was deleted, or the replica was moved. */
+    /** The metadata has no replica of the partition here: the topic is unknown, or the replica was moved. */
     NO_REPLICA("the metadata assigns no replica of it to this broker"),
     /** The replica was moved to another log directory, and the process died before it deleted this log. */
     MOVED("the replica was moved to another log directory"),

@@ -9,6 +9,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
@@ -146,7 +147,10 @@ class SetAsideBytesTest {
         cluster.call(PlacementCalls.reassign(new TopicPartition("orders", 0), List.of(2)));
         cluster.runFor(DELETION_AND_MEASUREMENT);
         assertFalse(disk(1).isDirectory(LOG));
-        assertEquals(3 * batchBytes, cluster.node(1).metric(SET_ASIDE));
+        assertEquals(3 * batchBytes + PartitionMetadata.encode(topic.id()).length, cluster.node(1).metric(SET_ASIDE));
+        cluster.call(TopicCalls.delete("orders"));
+        cluster.runFor(DELETION_AND_MEASUREMENT);
+        assertEquals(0, cluster.node(1).metric(SET_ASIDE));
     }
 
     @Test
