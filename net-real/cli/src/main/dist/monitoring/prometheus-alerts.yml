@@ -15,7 +15,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions have no leader"
-          description: "Start the brokers that have their replicas; kafka-topics --unavailable-partitions lists them."
+          description: "Start the brokers and mount the disks that have their replicas; kafka-topics --unavailable-partitions lists them."
       - alert: SeedlogNoActiveController
         expr: sum(kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 1m

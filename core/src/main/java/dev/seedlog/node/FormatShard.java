@@ -5,12 +5,14 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.NodeControl;
+import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.quorum.InitialMetadata;
 import dev.seedlog.quorum.MetadataBootstrap;
@@ -112,6 +114,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
             return;
         }
         guarded(() -> {
+            confirmReplacements();
             if (needsMetadata()) {
                 MetadataBootstrap.prepare(env, directories.metadata(), codecs, initialMetadata(), records -> close(),
                         this::fail);
@@ -119,6 +122,14 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
                 close();
             }
         });
+    }
+
+    /** An operator who formats a log directory gives up the one that was in its place. A node by itself does not. */
+    private void confirmReplacements() {
+        if (config.has(ProcessRole.BROKER)) {
+            directories.unformatted().stream().filter(config.logDirs()::contains)
+                    .forEach(path -> env.disk().open(path + "/" + LogFileNames.REPLACED, OpenMode.CREATE).close());
+        }
     }
 
     private InitialMetadata initialMetadata() {

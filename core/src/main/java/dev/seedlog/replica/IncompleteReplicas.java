@@ -38,9 +38,12 @@ final class IncompleteReplicas {
     /**
      * Whether an empty log may be created for a replica. If the controller counts on the log of an earlier process, it
      * must learn of the loss first. Otherwise a crash would leave an empty log that passes for a complete one.
-     */
-    boolean mayCreateLog(Replica replica, PartitionImage partition) {
-        if (!replica.isOlderThanProcess() || !partition.mayBeElected(brokerId) || !mustReport(partition)) {
+    *
+    * @param isDirectoryGone without a leader, such a replica must not count as a copy for {@link MissingDirectories}
+    */
+    boolean mayCreateLog(Replica replica, PartitionImage partition, boolean isDirectoryGone) {
+        boolean counts = partition.mayBeElected(brokerId) || isDirectoryGone && !partition.hasLeader();
+        if (!replica.isOlderThanProcess() || !counts || !mustReport(partition)) {
             return true;
         }
         report(replica, "its log is gone");

@@ -33,6 +33,7 @@ final class ReplicaLogOpener {
     private final DirectoryMoves moves;
     private final IncompleteReplicas incomplete;
     private final DirectoryReports reports;
+    private final MissingDirectories missing;
     private RecoveredLogs recovered = new RecoveredLogs();
 
     ReplicaLogOpener(int brokerId, Replicas replicas, ReplicaRoles roles, LogDirectories directories,
@@ -46,6 +47,11 @@ final class ReplicaLogOpener {
         this.moves = moves;
         this.incomplete = incomplete;
         this.reports = reports;
+        this.missing = new MissingDirectories(brokerId, directories);
+    }
+
+    MissingDirectories missingDirectories() {
+        return missing;
     }
 
     /** Takes the logs found on disk. */
@@ -123,14 +129,14 @@ final class ReplicaLogOpener {
             @Nullable PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
                 replica.lossReport() != LossReport.NONE || replica.mayBeginEmpty(brokerId));
-        if (assigned == null || recovered.hasFailed(name)) {
+        if (assigned == null || recovered.hasFailed(name) || !missing.mayCreateLog(replica, assigned)) {
             return null;
         }
         if (copy != null && !directories.setAside(copy, StrayReason.UNFINISHED_COPY)) {
             recovered.failed(name);
             return null;
         }
-        if (!incomplete.mayCreateLog(replica, partition)) {
+        if (!incomplete.mayCreateLog(replica, partition, directories.isGone(replica.assignedDirectory()))) {
             return null;
         }
         LogStore directory = moves.takePreferred(name, assigned);
@@ -183,6 +189,7 @@ final class ReplicaLogOpener {
     /** A replica was deleted: a later one of this name does not depend on the logs that were found for it. */
     void onDeleted(Replica replica) {
         recovered.deleted(nameOf(replica));
+        missing.onDeleted(replica);
     }
 
     private static TopicPartition nameOf(Replica replica) {

@@ -175,6 +175,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         for (BrokerImage broker : cluster.brokers().values()) {
             locate(broker);
         }
+        opener.missingDirectories().start(image);
         opener.deleteLogsOf(storage.deletedTopics());
         image.topics().byId().values().forEach(topic -> topic.partitions()
                 .forEach((number, partition) -> follow(topic, number, partition)));
@@ -191,6 +192,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         cluster = image.cluster();
         storage = image.storage();
         moves.supported(image.metadataVersion().hasDirectories());
+        opener.missingDirectories().onMetadata(image);
         for (int changed : delta.brokers()) {
             locate(cluster.broker(changed));
         }
@@ -213,6 +215,13 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 follow(requireNonNull(topic), changed.partitionId(), partition);
             }
         }
+        if (!stopped && !delta.brokers().isEmpty()) {
+            opener.missingDirectories().waiting().forEach(this::openAndUpdate);
+        }
+        applyConfigs(delta);
+    }
+
+    private void applyConfigs(MetadataDelta delta) {
         for (ConfigResource changed : delta.configs()) {
             if (changed.type() == ConfigResource.TOPIC) {
                 ReplicaTopic topic = byName.get(changed.name());
@@ -374,8 +383,12 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         replica.assignedTo(partition.directoryOf(brokerId));
         appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId),
                 partition.assignment().adding().containsInt(brokerId));
+        openAndUpdate(replica);
+    }
+
+    private void openAndUpdate(Replica replica) {
         if (replica.log() == null) {
-            opener.open(replica, partition);
+            opener.open(replica, replica.metadata());
         }
         if (replica.log() != null) {
             roles.update(replica);

@@ -297,6 +297,11 @@ public final class SimDisk {
     /** Removes all bytes of a file. The file must not be open. */
     public void empty(String path) {
         lose(path);
+        touch(path);
+    }
+
+    /** Creates an empty file durably. */
+    public void touch(String path) {
         SimDirectory parent = parent(path);
         parent.change(new SimDirectory.Operation(nextOperation()), lastName(path), new SimFile());
         parent.flushNow();

@@ -56,6 +56,16 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
+    /** The metadata assigns replicas to a log directory that the broker does not have. */
+    record FoundDirectoryMissing(Uuid directoryId) implements NodeEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("The registered log directory with id {} is missing: it is not mounted, was replaced, or was"
+                    + " removed from log.dirs. Its replicas are fetched again where other brokers have them",
+                    directoryId);
+        }
+    }
+
     /** Logs have vanished from a log directory. */
     record FoundLogsMissing(String path, List<TopicPartition> partitions) implements NodeEvent {
         @Override

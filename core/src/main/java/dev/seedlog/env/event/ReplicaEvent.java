@@ -1,6 +1,7 @@
 package dev.seedlog.env.event;
 
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,6 +53,17 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         public void log(Logger to) {
             to.warn("Partition {}: broker {} reports its replica as incomplete, because {}. It leads only if no"
                     + " other replica has more", partition, brokerId, reason);
+        }
+    }
+
+    /** The last copy of a partition may be in a missing log directory. */
+    record AwaitsDirectory(TopicPartition partition, Uuid directoryId, String markerPath) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Partition {}: offline, because its log directory with id {} is missing, and no other replica is"
+                    + " whole. Stop the broker, mount the disk, and start it. If the disk is lost, give up its"
+                    + " records with 'touch {}' and a restart; see specs/guides/repair.md, \"A lost disk\"", partition,
+                    directoryId, markerPath);
         }
     }
 

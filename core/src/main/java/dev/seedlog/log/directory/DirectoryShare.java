@@ -3,6 +3,7 @@ package dev.seedlog.log.directory;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.ShardEnv;
@@ -247,6 +248,11 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     @Override
     public DirectoryHealth health() {
         return health;
+    }
+
+    @Override
+    public Disk disk() {
+        return context.disk();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskLock;
@@ -546,6 +547,11 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     @Override
     public DirectoryHealth health() {
         return health;
+    }
+
+    @Override
+    public Disk disk() {
+        return context.disk();
     }
 
     @Override

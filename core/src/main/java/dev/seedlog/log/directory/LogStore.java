@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.env.Disk;
 import dev.seedlog.env.Probes;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.TurnWrites;
@@ -32,6 +33,9 @@ public interface LogStore extends CleanerCheckpoints {
 
     /** Its free space, as this shard knows it. */
     DirectorySpace space();
+
+    /** The disk of this shard. */
+    Disk disk();
 
     /** The probes of this shard. */
     Probes probes();

@@ -52,6 +52,8 @@ public final class LogFileNames {
     public static final String TIERED = ".seedlog_tiered";
     /** The segments that a partition's log must have. Only Seedlog has this file. */
     public static final String SEGMENTS = ".seedlog_segments";
+    /** An operator's confirmation that the log directories which the broker no longer has will not return. */
+    public static final String REPLACED = ".seedlog_replaced";
     /** Locked by the process that uses the directory. */
     public static final String LOCK = ".lock";
     /** The cluster and the node that the directory belongs to. */

@@ -8,6 +8,7 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardProgram;
+import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.metadata.MetadataImage;
@@ -172,12 +173,16 @@ public final class ServerNode {
 
     /** Replaces all its directories by empty ones. */
     public void loseDirectories() {
-        for (String directory : providedDirectories) {
-            if (node.disk().isDirectory(directory)) {
-                node.disk().loseDirectory(directory);
-            }
-            node.disk().provide(directory);
+        providedDirectories.forEach(this::replaceDirectory);
+    }
+
+    /** Replaces a directory by an empty one, and confirms the loss as an operator would. */
+    public void replaceDirectory(String directory) {
+        if (node.disk().isDirectory(directory)) {
+            node.disk().loseDirectory(directory);
         }
+        node.disk().provide(directory);
+        node.disk().touch(directory + "/" + LogFileNames.REPLACED);
     }
 
     /** Sets a test's own settings, which win over those of the run. A null value removes a setting. */

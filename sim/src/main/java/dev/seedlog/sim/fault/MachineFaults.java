@@ -61,10 +61,7 @@ public final class MachineFaults {
             if (server.isController() && directories.contains(server.directories().get(0))) {
                 cluster.voters().lose(server.id());
             }
-            for (String directory : directories) {
-                server.node().disk().loseDirectory(directory);
-                server.node().disk().provide(directory);
-            }
+            directories.forEach(server::replaceDirectory);
         }, FaultKind.LOST_DISK);
     }
 
