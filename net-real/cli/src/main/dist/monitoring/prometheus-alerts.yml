@@ -130,14 +130,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot use its object store, and keeps all segments of tiered topics"
-          description: "Its log has the reason: the address, the key, another cluster's prefix, or ignored conditions."
+          description: "seedlog status has the reason: an outage, the key, or a store that does not match the metadata."
       - alert: SeedlogTieringFails
         expr: kafka_server_tieredstorage_failingpartitioncount > 0
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} partitions on {{ $labels.instance }} fail at the object store, and keep their segments"
-          description: "Its log names the objects. The disk fills until the store works (specs/guides/tiered-storage.md)."
+          description: "seedlog status names missing records. The disk fills meanwhile (specs/guides/tiered-storage.md)."
       - alert: SeedlogUploadsFallBehind
         expr: min_over_time(kafka_server_brokertopicmetrics_remotecopylagsegments{topic!=""}[30m]) > 0 and delta(kafka_server_brokertopicmetrics_remotecopylagbytes[30m]) > 0
         labels: {severity: warning}

@@ -2,14 +2,11 @@ package dev.seedlog.log;
 
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
-import dev.seedlog.env.OpenMode;
 import dev.seedlog.log.LogReader.Purpose;
 import dev.seedlog.log.config.TieringConfig;
 import dev.seedlog.log.file.CorruptFileException;
-import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.producer.ProducerSnapshot;
-import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.log.segment.SegmentList;
 import dev.seedlog.record.BatchCursor;
@@ -146,29 +143,6 @@ public final class LocalTier {
             }
         }
         return 0;
-    }
-
-    /** Whether this replica has deleted records because an object store had them. */
-    public boolean reliesOnStore() {
-        return log.state().search(() -> log.state().context.disk().exists(markerPath()));
-    }
-
-    /** Sets {@link #reliesOnStore}. The next flush of the directory makes it durable. */
-    public void setReliesOnStore(boolean relies) {
-        LogContext context = log.state().context;
-        try {
-            if (relies && !reliesOnStore()) {
-                context.disk().open(markerPath(), OpenMode.CREATE).close();
-            } else if (!relies) {
-                SmallFiles.deleteIfExists(context.disk(), markerPath());
-            }
-        } catch (DiskException e) {
-            throw context.health().fail("writing " + markerPath(), e);
-        }
-    }
-
-    private String markerPath() {
-        return log.directory() + "/" + LogFileNames.TIERED;
     }
 
     /** Rolls the active segment if it has records, all of them committed. Returns whether it did. */

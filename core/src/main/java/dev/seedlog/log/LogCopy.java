@@ -275,7 +275,7 @@ public final class LogCopy {
             return false;
         }
         if (log.tiers().remote() != null) {
-            new LocalTier(copy).setReliesOnStore(new LocalTier(log).reliesOnStore());
+            TieredMarker.copy(log, copy);
         }
         log.exchangeFiles(copy, target.context.health().directory() + "/" + log.partition());
         target.context.probes().hit("log.moved");

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The records of a partition that are in an object store. No method waits for the store: bytes that are not in memory
  * are requested, and the requests that wait for the partition are woken when they arrive.
  *
- * <p>Only the leader reads records. All offsets from {@link #startOffset()} to the local log start are in the store.
+ * <p>Only the leader reads records. All offsets from {@link #startOffset()} to the local log start are in the store,
+ * unless it has lost objects. Their readers wait.
  */
 public interface RemoteLog {
     /** A search needs bytes that are on their way. It can be repeated when the partition has changed. */
@@ -70,7 +71,7 @@ public interface RemoteLog {
     /** Has the leader advance the start of the partition: first in the manifest, then in the local log. */
     void deleteRecordsBefore(long offset);
 
-    /** The leader has told this follower that the partition starts at this offset or later. */
+    /** The leader has told this follower that the partition starts at this offset or later. That deletes no object. */
     void onLeaderStart(long offset);
 
     /**
@@ -89,8 +90,9 @@ public interface RemoteLog {
      *
      * @param producers the state at that offset
      * @param epochBefore the leader epoch of the record before the requested offset; -1 if it is not in the store
+     * @param isOnlyCopy whether the follower has earlier records that the store lacks, which it must set aside
      */
-    record RestartPoint(ProducerSnapshot producers, int epochBefore) {
+    record RestartPoint(ProducerSnapshot producers, int epochBefore, boolean isOnlyCopy) {
     }
 
     /** Cold bytes of the local log can be read now. */

@@ -33,6 +33,7 @@ import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.config.ImageTopicConfigs;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.tier.TieredStorage;
+import dev.seedlog.wire.StoreStatus;
 import java.util.List;
 
 /** The partitions of a shard with their log directories, recovery, maintenance and replication. */
@@ -74,7 +75,7 @@ final class DataPlane {
                 Replication.of(toBrokers, config, metadata, controller, throttles, appender.topicMetrics());
         moves = new DirectoryMoves(all, replication.directories(), config.config(), env.clock(), env.timers());
         replicas = new Replicas(config.nodeId(), all, configs, env.clock(), appender, owners, replication, moves);
-        tiers = ReplicaTiers.connect(replicas, env, config, metadata);
+        tiers = ReplicaTiers.connect(replicas, env, config, metadata, controller);
         producers.countIn(this::producerStates);
         metrics = new ReplicaMetrics(replicas, config.config().getBoolean(BrokerConfigKeys.SEEDLOG_METRICS_PARTITIONS),
                 config.config().getInt(BrokerConfigKeys.TRANSACTION_MAX_TIMEOUT_MS));
@@ -97,6 +98,10 @@ final class DataPlane {
     /** The shard's part of the broker's set-aside bytes. */
     long setAsideBytes() {
         return tasks.setAsideBytes();
+    }
+
+    StoreStatus storeStatus() {
+        return tiers.status();
     }
 
     BrokerLogins logins() {

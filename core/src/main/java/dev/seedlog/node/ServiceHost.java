@@ -28,6 +28,7 @@ import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.StoreStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -111,6 +112,11 @@ final class ServiceHost implements BrokerShard {
     @Override
     public Map<String, String> rejectedLogins() {
         return data.logins().rejected().reasons();
+    }
+
+    @Override
+    public StoreStatus storeStatus() {
+        return data.storeStatus();
     }
 
     @Override

@@ -2,6 +2,10 @@ package dev.seedlog.replica;
 
 /** Callbacks for the partitions that this broker leads. Coordinators load and unload their state with them. */
 public interface LeadershipListener {
+    /** The replica is elected, and its log is appendable. Returns false if it must not lead yet. */
+    default boolean prepareToLead(Replica replica) {
+        return true;
+    }
 
     /** This broker became the leader of the partition. Its {@link Replica#leader()} is new. */
     void onLeading(Replica replica);

@@ -89,7 +89,8 @@ final class ReplicaRoles {
             return;
         }
         end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        if (!replica.requireLog().isAppendable() || replica.shouldResign(brokerId, context.brokers())) {
+        if (!replica.requireLog().isAppendable() || replica.shouldResign(brokerId, context.brokers())
+                || !listeners.stream().allMatch(listener -> listener.prepareToLead(replica))) {
             // A truncation must be durable before the log gets new records. A damaged log leads only as a last resort.
             replica.awaitLead(partition);
             return;
@@ -121,7 +122,7 @@ final class ReplicaRoles {
         }
     }
 
-    /** A truncation of the replica's log is durable: it leads now, if it waited for that. */
+    /** The replica's log may be ready, as after a durable truncation: it leads now, if it waited for that. */
     void onAppendable(Replica replica) {
         if (replica.awaitingLead() != null) {
             lead(replica, replica.awaitingLead());

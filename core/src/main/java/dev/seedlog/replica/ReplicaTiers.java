@@ -3,21 +3,34 @@ package dev.seedlog.replica;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.StoreIdentity;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.tier.TieredStorage;
+import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
+import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
+import java.util.function.Consumer;
 
 /** Passes the configuration and the role of each replica on to the shard's {@link TieredStorage}. */
 public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
+    private final Replicas replicas;
     private final TieredStorage storage;
 
-    private ReplicaTiers(TieredStorage storage) {
+    private ReplicaTiers(Replicas replicas, TieredStorage storage) {
+        this.replicas = replicas;
         this.storage = storage;
     }
 
     /** Creates the tiered storage of these replicas. */
-    public static TieredStorage connect(Replicas replicas, ShardEnv env, NodeConfig node, MetadataView metadata) {
-        ReplicaTiers tiers = new ReplicaTiers(new TieredStorage(env, node, metadata, replicas::onStartMoved));
+    public static TieredStorage connect(Replicas replicas, ShardEnv env, NodeConfig node, MetadataView metadata,
+            ReplicaRequests controller) {
+        Consumer<StoreIdentity> propose = next -> controller.assignDirectories(AssignReplicasToDirsRequest.builder()
+                .brokerId(node.nodeId()).brokerEpoch(replicas.epoch(node.nodeId()))
+                .unknownTaggedFields(next.toFields()).build(), new UnreadReply());
+        ReplicaTiers tiers =
+                new ReplicaTiers(replicas, new TieredStorage(env, node, metadata, replicas::onStartMoved, propose));
         replicas.listen(tiers);
         replicas.tierWith(tiers);
         return tiers.storage;
@@ -35,7 +48,14 @@ public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
     }
 
     @Override
+    public boolean prepareToLead(Replica replica) {
+        return storage.prepareToLead(replica.requireLog(), replica.metadata(),
+                () -> replicas.roles().onAppendable(replica));
+    }
+
+    @Override
     public void onLeading(Replica replica) {
+        storage.forEachLostMarker(replica.requireLog(), replica.requireLeader()::restoreMarker);
         onConfigured(replica);
     }
 
@@ -52,5 +72,18 @@ public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
     @Override
     public void onEnded(Replica replica) {
         onConfigured(replica);
+    }
+
+    /** The reply to a proposal, whose result the metadata shows. */
+    private static final class UnreadReply implements Reply<AssignReplicasToDirsResponse> {
+        @Override
+        public void respond(AssignReplicasToDirsResponse response) {
+            // A controller that does not know the field responds in the same way.
+        }
+
+        @Override
+        public void reject(Rejection rejection) {
+            // The next attempt follows at its interval.
+        }
     }
 }

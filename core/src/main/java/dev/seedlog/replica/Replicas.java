@@ -418,6 +418,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         if (replica.log() != null) {
             replica.log().updateConfig(configs.log(replica.topic()));
             tiers.onConfigured(replica);
+            // Without tiering, an elected replica no longer waits for the store.
+            roles.onAppendable(replica);
         }
         if (replica.leader() != null) {
             replica.leader().updateSettings(configs.settings(replica.topic()));

@@ -1,12 +1,10 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreError;
-import dev.seedlog.metadata.ClusterImage;
-import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.Listing;
 import dev.seedlog.tier.bucket.SegmentName;
@@ -14,15 +12,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the objects of deleted topics. Each broker that sees a deletion in the metadata writes a marker, and the
- * active broker with the lowest id deletes what the markers name. A topic without a marker is never deleted: the
- * metadata may lack it because it was lost, or restored from a backup.
+ * Deletes the objects of deleted topics, on the first broker. A topic counts as deleted if the metadata has its
+ * tombstone, or the store has its marker. The marker is written before any object goes, so tools see the deletion too.
+ * A topic that the metadata merely lacks is never deleted: the metadata may have been restored from a backup.
  *
  * <p>A former leader's writes may arrive late. So a marker stays until its topic has been empty for a sweep interval.
  */
@@ -30,19 +30,15 @@ final class DeletedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
 
     private final TierContext context;
-    private final int brokerId;
-    private final TaskSteps marking;
     private final TaskSteps sweeping;
-    private final Deque<String> unmarked = new ArrayDeque<>();
+    private final Set<String> marked = new TreeSet<>();
     private final Deque<String> unswept = new ArrayDeque<>();
     private final Map<String, Long> emptySinceNanos = new TreeMap<>();
     private boolean isSweeping;
     private boolean sweepsAgain;
 
-    DeletedTopics(TierContext context, int brokerId) {
+    DeletedTopics(TierContext context) {
         this.context = context;
-        this.brokerId = brokerId;
-        this.marking = new TaskSteps(context, "mark a topic as deleted");
         this.sweeping = new TaskSteps(context, "delete the objects of a topic");
     }
 
@@ -51,52 +47,50 @@ final class DeletedTopics {
     }
 
     void stop() {
-        marking.stop();
         sweeping.stop();
     }
 
-    void onDeleted(TopicImage topic) {
-        unmarked.add(BucketLayout.topicPart(topic.name(), topic.id()));
-        if (unmarked.size() == 1) {
-            mark();
+    /** A topic was deleted that may have objects. */
+    void onDeleted() {
+        sweepsAgain = true;
+        if (!isSweeping) {
+            sweeping.runIn(0, this::sweep);
         }
-    }
-
-    private void mark() {
-        if (!context.check.isPassed()) {
-            marking.retry(this::mark);
-            return;
-        }
-        context.store.put(BucketLayout.DELETED + unmarked.getFirst(), BufferSlice.of(new byte[] {'\n'}),
-                PutCondition.NONE, marking.thenOrRetry(version -> {
-                    marking.succeeded();
-                    unmarked.removeFirst();
-                    sweepsAgain = true;
-                    if (!unmarked.isEmpty()) {
-                        mark();
-                    } else if (!isSweeping) {
-                        sweep();
-                    }
-                }, this::mark));
     }
 
     private void sweep() {
-        ClusterImage cluster = context.metadata.image().cluster();
-        boolean isFirst = cluster.brokers().keySet().stream().filter(cluster::isActive).findFirst()
-                .orElse(-1) == brokerId;
         sweepsAgain = false;
-        isSweeping = isFirst && context.check.isPassed();
+        unswept.clear();
+        isSweeping = context.isFirstBroker() && context.check.isPassed();
         if (!isSweeping) {
             sweeping.runIn(context.settings.intervalNanos(), this::sweep);
             return;
         }
-        sweeping.cancelScheduled();
         Listing.all(context.store, BucketLayout.DELETED, sweeping.thenOrRetry(markers -> {
-            markers.forEach(marker -> unswept.add(marker.key().substring(BucketLayout.DELETED.length())));
-            emptySinceNanos.keySet().retainAll(new TreeSet<>(unswept));
-            unswept.removeIf(this::exists);
-            sweepTopic();
+            marked.clear();
+            markers.forEach(marker -> marked.add(marker.key().substring(BucketLayout.DELETED.length())));
+            Listing.folders(context.store, BucketLayout.TOPICS, sweeping.thenOrRetry(this::onFolders, this::sweep));
         }, this::sweep));
+    }
+
+    private void onFolders(SortedSet<String> topics) {
+        topics.removeIf(topic -> !hasTombstone(topic));
+        topics.addAll(marked);
+        topics.removeIf(this::exists);
+        emptySinceNanos.keySet().retainAll(topics);
+        unswept.addAll(topics);
+        context.check.confirm(sweeping, isPassed -> {
+            if (isPassed) {
+                sweepTopic();
+            } else {
+                sweeping.retry(this::sweep);
+            }
+        });
+    }
+
+    private boolean hasTombstone(String topicPart) {
+        Uuid id = BucketLayout.topicIdOf(topicPart);
+        return id != null && context.metadata.image().storage().deletedTopics().contains(id);
     }
 
     /** This broker's metadata may lag, or be older than the marker. */
@@ -107,10 +101,18 @@ final class DeletedTopics {
     }
 
     private void sweepTopic() {
-        sweeping.succeeded();
         if (unswept.isEmpty()) {
+            sweeping.succeeded();
             isSweeping = false;
             sweeping.runIn(sweepsAgain ? 0 : context.settings.sweepIntervalNanos(), this::sweep);
+        } else if (!context.check.isPassed()) {
+            sweep();
+        } else if (!marked.contains(unswept.getFirst())) {
+            context.store.put(BucketLayout.DELETED + unswept.getFirst(), BucketLayout.markerContent(),
+                    PutCondition.NONE, sweeping.thenOrRetry(version -> {
+                        marked.add(unswept.getFirst());
+                        sweepTopic();
+                    }, this::sweepTopic));
         } else {
             Listing.all(context.store, prefix(), sweeping.thenOrRetry(this::onListed, this::sweepTopic));
         }
@@ -149,7 +151,12 @@ final class DeletedTopics {
             unswept.removeFirst();
             sweepTopic();
             return;
+        } else if (!context.check.isPassed()) {
+            sweep();
+            return;
         }
+        Invariant.check(marked.contains(unswept.getFirst()), "tier-topic-marked",
+                "an object of " + unswept.getFirst() + " is deleted before the topic has a marker");
         context.store.delete(keys.getFirst(), sweeping.then(deleted -> {
             sweeping.succeeded();
             keys.removeFirst();

@@ -20,6 +20,21 @@ final class Lineage {
     }
 
     /**
+     * Whether uploads that reach the end of a log are at least as recent: it is their prefix, or they have replaced its
+     * last records.
+     *
+     * @param writerEpoch the last leader that has written to the store, in case that all uploads have expired
+     */
+    static boolean precedes(PartitionLog log, RemoteSegments uploaded, int writerEpoch) {
+        long lastOffset = log.logEndOffset() - 1;
+        int uploadedEpoch =
+                uploaded.all().isEmpty() ? writerEpoch : uploaded.epochOf(Math.max(lastOffset, uploaded.startOffset()));
+        int localEpoch = log.leaderEpochs().epochOf(lastOffset);
+        return uploaded.endOffset() > log.logEndOffset() ? localEpoch <= uploadedEpoch
+                : localEpoch < 0 || localEpoch == uploadedEpoch;
+    }
+
+    /**
      * The offset from which a manifest no longer describes a leader's log. Below the manifest's end, that needs an
      * unclean election or a loss of data.
      */

@@ -2,11 +2,13 @@ package dev.seedlog.tier;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Invariant;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.List;
@@ -16,15 +18,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes a replica's segments that are beyond {@code local.retention.ms} or {@code .bytes}, once the store has their
- * records. The manifest must list them with the same leader epoch, and a listing must show their objects.
+ * records. The manifest must list them with the same leader epoch, and a listing must show their objects as verified.
+ *
+ * <p>The verification happens just before the first local copy goes, because only until then can a damaged object be
+ * uploaded again. A follower leaves it to its leader for some intervals, so that the cluster reads each object once.
  */
 final class LocalRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LocalRetention.class);
+    private static final int INTERVALS_FOR_LEADER = 4;
 
     private final PartitionTier tier;
     private final TaskSteps steps;
     private boolean isRunning;
     private @Nullable RemoteSegment suspect;
+    private @Nullable ObjectVerification verification;
+    /** The segment that was last found without a verification, and the time from which this replica may read it. */
+    private @Nullable RemoteSegment unverified;
+    private long verifyAtNanos;
 
     LocalRetention(PartitionTier tier) {
         this.tier = tier;
@@ -32,17 +42,26 @@ final class LocalRetention {
     }
 
     boolean isFailing() {
-        return steps.isFailing();
+        return steps.isFailing() || verification != null && verification.isFailing();
     }
 
     void stop() {
         steps.stop();
+        if (verification != null) {
+            verification.stop();
+        }
     }
 
     /** Begins a check, unless one is running. */
     void advance() {
-        long expiredEnd = tier.local.isUsable() ? expiredEnd() : 0;
-        if (isRunning || !mayDeleteBelow(expiredEnd)) {
+        if (!isRunning) {
+            begin();
+        }
+    }
+
+    private void begin() {
+        if (!mayDeleteBelow(tier.local.isUsable() ? expiredEnd() : 0)) {
+            end();
             return;
         }
         isRunning = true;
@@ -50,7 +69,7 @@ final class LocalRetention {
             confirm(tier.claimedSegments());
             return;
         }
-        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(manifest -> confirm(manifest.segments()), error -> {
+        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, error -> {
             if (error.kind() == StoreError.Kind.NOT_FOUND) {
                 // The leader has not written it yet.
                 end();
@@ -58,6 +77,10 @@ final class LocalRetention {
                 steps.retry(error, this::end);
             }
         }));
+    }
+
+    private void onManifest(PartitionManifest manifest) {
+        confirm(manifest.isVoid(tier.turnOffEpoch()) ? null : manifest.segments());
     }
 
     /** An only replica has no leader to repair it. So it deletes damaged segments early, and serves their uploads. */
@@ -68,7 +91,8 @@ final class LocalRetention {
     }
 
     private boolean mayDeleteBelow(long offset) {
-        return offset > tier.log.logStartOffset() && tier.log.config().tiering().copies();
+        return offset > tier.log.logStartOffset() && tier.log.config().tiering().copies()
+                && tier.context.check.isPassed();
     }
 
     private void confirm(@Nullable RemoteSegments uploaded) {
@@ -82,9 +106,41 @@ final class LocalRetention {
         tier.objects.list(needed.get(0).baseOffset(), endOffset, steps.then(listing -> {
             steps.succeeded();
             long intactEnd = Math.min(endOffset, firstBrokenOffset(needed, listing));
-            deleteBelow(deletableEnd(uploaded, intactEnd));
-            end();
+            RemoteSegment next = tier.objects.findUnverified(needed, listing).stream()
+                    .filter(segment -> segment.baseOffset() < intactEnd).findFirst().orElse(null);
+            deleteBelow(deletableEnd(uploaded, next == null ? intactEnd : next.baseOffset()), uploaded);
+            if (next == null) {
+                end();
+            } else {
+                verify(next);
+            }
         }, error -> steps.retry(error, this::end)));
+    }
+
+    private void verify(RemoteSegment segment) {
+        TierSettings settings = tier.context.settings;
+        if (!segment.equals(unverified)) {
+            // A follower that has verified the last segment has waited for its leader in vain.
+            boolean waits = !tier.isLeader() && verification == null;
+            unverified = segment;
+            verifyAtNanos = tier.context.nowNanos() + (waits ? INTERVALS_FOR_LEADER * settings.intervalNanos() : 0);
+        }
+        if (verifyAtNanos - tier.context.nowNanos() > 0) {
+            end();
+            return;
+        }
+        verification = new ObjectVerification(tier, segment, steps.then(version -> {
+            tier.onIntact(segment);
+            begin();
+        }, error -> {
+            // The next listing judges a missing object.
+            if (error.kind() == StoreError.Kind.DAMAGED) {
+                verifyAtNanos = tier.context.nowNanos() + settings.sweepIntervalNanos();
+                tier.onBroken(segment, error);
+            }
+            end();
+        }));
+        verification.start();
     }
 
     /** The end of the expired segments whose records are all among these, and below a limit; 0 if there is none. */
@@ -109,17 +165,20 @@ final class LocalRetention {
         return Long.MAX_VALUE;
     }
 
-    private void deleteBelow(long offset) {
+    private void deleteBelow(long offset, RemoteSegments uploaded) {
         if (mayDeleteBelow(offset)) {
+            Invariant.check(offset <= uploaded.endOffset(), "tier-local-uploaded", tier.log.partition(),
+                    "the local records below %d are deleted, and the uploads end at %d", offset, uploaded.endOffset());
             tier.context.env.probes().hit("tier.local.deleted");
             tier.context.env.probes().report(LOG,
                     new TierEvent.DeletedLocally(tier.log.partition(), tier.log.logStartOffset(), offset - 1));
-            tier.local.setReliesOnStore(true);
+            tier.setReliesOnStore(true);
             tier.deleteLocallyBefore(offset, DeletionCause.UPLOADED);
         }
     }
 
     private void end() {
         isRunning = false;
+        verification = null;
     }
 }

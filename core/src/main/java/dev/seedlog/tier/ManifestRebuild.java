@@ -1,114 +1,68 @@
 package dev.seedlog.tier;
 
-import dev.seedlog.env.store.ListedObject;
-import dev.seedlog.env.store.StoreError;
+import dev.seedlog.env.Probes;
+import dev.seedlog.env.event.TierEvent;
 import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
-import dev.seedlog.tier.bucket.SegmentName;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Finds a partition's segments by listing its objects and reading their indexes. A leader does so if the manifest is
- * missing or damaged, or ends before its local log. For a new partition that is one request.
+ * Makes a manifest of the segments that a search has found. They may not reach from the last recorded deletion to the
+ * local log. The first matching row then says what the missing offsets are:
+ *
+ * <pre>
+ * the store has failed its check                      a gap: another store may have them
+ * the partition has started after them before         before the start
+ * this replica has deleted nothing for the store      before the start: its own retention has taken them
+ * a manifest or an object is before them              a gap
+ * there is neither a manifest nor any object          a gap
+ * otherwise                                           before the start: the lost manifest had their deletion
+ * </pre>
+ *
+ * <p>Such a start is an assumption, and no {@linkplain PartitionManifest#deletedBelow deletion}. Objects before it are
+ * set aside, and are listed again once they join the others.
+ *
+ * @param agreed the part of the stored manifest that agrees with the log; null if there is no valid one
  */
-final class ManifestRebuild {
-    private final PartitionTier tier;
-    private final TaskSteps steps;
-    private final DamagedReads damagedReads = new DamagedReads();
-    private final SegmentChain chain = new SegmentChain();
-    private final Deque<SegmentName> unread = new ArrayDeque<>();
-    private final Consumer<Result> done;
-    private long minEndOffset = Long.MAX_VALUE;
-    private int maxLeaderEpoch = -1;
-    private boolean isRestored;
+record ManifestRebuild(PartitionTier tier, StoredManifest stored, @Nullable PartitionManifest agreed,
+        SegmentSearch.Result found) {
+    private static final Logger LOG = LoggerFactory.getLogger(ManifestRebuild.class);
 
-    /**
-     * The result of a rebuild.
-     *
-     * @param maxLeaderEpoch the latest epoch in which something was uploaded; -1 if the partition has no segments
-     * @param isRestored whether the first manifest of a restored partition was found
-     * @param hasObjectsBelow whether there are segments before those that were selected
-     */
-    record Result(RemoteSegments segments, int maxLeaderEpoch, boolean isRestored, boolean hasObjectsBelow) {
-    }
-
-    /**
-     * Prepares a rebuild. It repeats failed requests until it is done, or its steps are stopped.
-     *
-     * @param known segments that need no index to be considered
-     */
-    ManifestRebuild(PartitionTier tier, TaskSteps steps, RemoteSegments known, Consumer<Result> done) {
-        this.tier = tier;
-        this.steps = steps;
-        this.done = done;
-        add(known);
-    }
-
-    private void add(RemoteSegments found) {
-        chain.add(found);
-        found.all().forEach(segment -> minEndOffset = Math.min(minEndOffset, segment.endOffset()));
-    }
-
-    void start() {
-        tier.objects.list(0, Long.MAX_VALUE, steps.thenOrRetry(this::onListed, this::start));
-    }
-
-    private void onListed(List<ListedObject> listing) {
-        Set<String> keys = new TreeSet<>();
-        listing.forEach(object -> keys.add(object.key()));
-        for (String key : keys) {
-            SegmentName name = SegmentName.ofKey(key);
-            if (name != null && key.endsWith(BucketLayout.LOG_SUFFIX)) {
-                minEndOffset = Math.min(minEndOffset, name.endOffset());
-                maxLeaderEpoch = Math.max(maxLeaderEpoch, name.leaderEpoch());
-                if (keys.contains(tier.objects.key(name + BucketLayout.INDEX_SUFFIX))) {
-                    unread.add(name);
-                }
-            }
+    /** The manifest, which may have gaps. */
+    PartitionManifest toManifest(boolean isStoreChecked) {
+        RemoteSegments chain =
+                found.chain().build(tier.log, agreed == null ? tier.deletedBelow() : agreed.deletedBelow());
+        RemoteSegments joined = chain.afterGapsBelow(tier.log.logStartOffset());
+        long knownStart = Math.max(tier.lastStartOffset(), agreed == null ? 0 : agreed.segments().startOffset());
+        boolean hasEarlier = chain.all().size() > joined.all().size();
+        boolean isGap = joined.startOffset() > Math.max(chain.startOffset(), knownStart) && (!isStoreChecked
+                || tier.reliesOnStore() && (agreed != null || hasEarlier || stored.isMissing() && found.isEmpty()));
+        RemoteSegments segments = isGap ? chain.startingAt(knownStart) : joined;
+        if (isStoreChecked && !isGap && (agreed == null || !segments.equals(agreed.segments()))) {
+            report(segments, hasEarlier);
         }
-        isRestored = keys.contains(tier.objects.key(BucketLayout.RESTORED));
-        if (isRestored) {
-            readRestored();
-        } else {
-            readNext();
+        long setAsideBelow = segments.startOffset() > chain.startOffset() ? segments.startOffset()
+                : agreed == null || agreed.deletedBelow() == 0 ? 0 : agreed.setAsideBelow();
+        return new PartitionManifest(tier.describeTopic(), tier.log.partition().partition(), stored.leaderEpoch(),
+                stored.sequence(tier.context.random), false, setAsideBelow, segments);
+    }
+
+    private void report(RemoteSegments segments, boolean hasEarlier) {
+        Probes probes = tier.context.env.probes();
+        if (found.maxLeaderEpoch() >= 0) {
+            String state = stored.isMissing() ? "missing" : stored.decoded() == null ? "damaged" : "out of date";
+            probes.hit("tier.manifest.rebuilt");
+            probes.report(LOG, new TierEvent.RebuiltManifest(tier.log.partition(),
+                    tier.objects.url() + "/" + BucketLayout.MANIFEST + " is " + state, segments.startOffset(),
+                    segments.endOffset()));
         }
-    }
-
-    private void readRestored() {
-        tier.objects.readManifest(BucketLayout.RESTORED, steps.thenOrRetry(manifest -> {
-            add(manifest.segments());
-            readNext();
-        }, this::readRestored));
-    }
-
-    private void readNext() {
-        if (unread.isEmpty()) {
-            RemoteSegments segments = chain.build(tier.log, tier.minStartOffset());
-            done.accept(new Result(segments, maxLeaderEpoch, isRestored, minEndOffset <= segments.startOffset()));
-            return;
+        if (hasEarlier) {
+            probes.hit("tier.objects.set-aside");
+            probes.report(LOG,
+                    new TierEvent.SetAsideObjects(tier.log.partition(), segments.startOffset(), tier.objects.url()));
         }
-        tier.objects.describe(unread.getFirst(), steps.then(found -> {
-            add(found);
-            skip();
-        }, error -> {
-            if (error.kind() == StoreError.Kind.NOT_FOUND) {
-                skip();
-            } else if (damagedReads.confirms(error)) {
-                steps.logFailure(error);
-                skip();
-            } else {
-                steps.retry(error, this::readNext);
-            }
-        }));
-    }
-
-    private void skip() {
-        unread.removeFirst();
-        readNext();
     }
 }

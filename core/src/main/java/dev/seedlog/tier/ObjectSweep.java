@@ -2,11 +2,11 @@ package dev.seedlog.tier;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.Invariant;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegment;
-import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentName;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -17,8 +17,8 @@ import java.util.List;
  * Deletes the objects of a partition that its manifest no longer needs: expired segments, and the leftovers of failed
  * uploads and of former leaders. It also finds listed segments whose objects are missing.
  *
- * <p>An unlisted object stays while it may be the only copy of its records. That is so until the start of the partition
- * has passed them, or the manifest lists the same records.
+ * <p>An unlisted object stays unless it has a {@link DeletionReason}. The manifest takes it back if it has the records
+ * just before the start, or may replace a missing object.
  */
 final class ObjectSweep {
     private static final long NOTHING = -1;
@@ -31,6 +31,7 @@ final class ObjectSweep {
     private long wantedBelow = NOTHING;
     private boolean isRunning;
     private boolean hasBrokenSegments;
+    private boolean hasReturnedObjects;
     /** The end of the leftovers that can go once the log is uploaded up to there. */
     private long uncoveredEndOffset;
 
@@ -104,16 +105,25 @@ final class ObjectSweep {
         PartitionManifest before = manifest.current();
         List<RemoteSegment> expected = before == null ? List.of() : before.segments().between(0, belowOffset);
         tier.objects.list(0, belowOffset, steps.thenOrRetry(listing -> {
-            hasBrokenSegments = false;
+            // Damage that a listing does not show is only found while the leader has the records.
+            expected.stream().filter(each -> each.endOffset() <= tier.log.logStartOffset()).forEach(tier::onIntact);
+            hasBrokenSegments = tier.hasBrokenSegment();
+            hasReturnedObjects = false;
             tier.objects.findBroken(expected, listing).forEach(this::onBroken);
             for (ListedObject object : listing) {
                 SegmentName name = SegmentName.ofKey(object.key());
                 if (name != null && !isInUse(name)) {
                     unlisted.add(object);
+                    hasReturnedObjects |= belowOffset == Long.MAX_VALUE && before != null && mayRejoin(name, before);
                 }
             }
             deleteNext();
         }, () -> list(belowOffset)));
+    }
+
+    private boolean mayRejoin(SegmentName name, PartitionManifest listed) {
+        return name.leaderEpoch() >= tier.turnOffEpoch() && name.endOffset() >= listed.segments().startOffset()
+                && (hasBrokenSegments || listed.setsAside(name));
     }
 
     private void onBroken(RemoteSegment segment, StoreError error) {
@@ -140,33 +150,33 @@ final class ObjectSweep {
         if (unlisted.isEmpty()) {
             steps.succeeded();
             isRunning = false;
+            if (hasReturnedObjects) {
+                manifest.takeBack();
+            }
             advance();
             return;
         }
-        tier.count(TierMeter.DELETE_REQUESTS, 1);
-        tier.objects.store().delete(unlisted.getFirst().key(), steps.then(deleted -> {
-            tier.context.env.probes().hit("tier.object.deleted");
+        String key = unlisted.getFirst().key();
+        SegmentName name = requireNonNull(SegmentName.ofKey(key));
+        DeletionReason reason = DeletionReason.of(name, requireNonNull(claimed), tier.turnOffEpoch());
+        Invariant.check(reason != null && !isInUse(name), "tier-object-unneeded", tier.log.partition(),
+                "an object is deleted without a reason, or while a manifest may list it");
+        tier.context.deleteObject(tier.log.partition(), key, reason, steps.thenOrRetry(deleted -> {
             steps.succeeded();
             unlisted.removeFirst();
             deleteNext();
-        }, error -> {
-            tier.count(TierMeter.DELETE_ERRORS, 1);
-            steps.retry(error, this::deleteNext);
-        }));
+        }, this::deleteNext));
     }
 
     private boolean isGarbage(SegmentName name, PartitionManifest claimed) {
-        RemoteSegments listed = claimed.segments();
-        if (name.leaderEpoch() > claimed.leaderEpoch() || isInUse(name) || claimed.setsAside(name)) {
+        if (name.leaderEpoch() > claimed.leaderEpoch() || isInUse(name)) {
             return false;
-        } else if (claimed.isDisabled() || name.endOffset() <= listed.startOffset()) {
-            return true;
-        } else if (name.endOffset() <= listed.endOffset()) {
-            return listed.epochOf(name.endOffset() - 1) == name.lastEpoch() && !hasBrokenSegments;
         }
-        if (Lineage.endsWith(tier.log, name.endOffset(), name.lastEpoch())) {
+        DeletionReason reason = DeletionReason.of(name, claimed, tier.turnOffEpoch());
+        if (reason == null && name.endOffset() > claimed.segments().endOffset()
+                && Lineage.endsWith(tier.log, name.endOffset(), name.lastEpoch())) {
             uncoveredEndOffset = Math.max(uncoveredEndOffset, name.endOffset());
         }
-        return false;
+        return reason == DeletionReason.DUPLICATE ? !hasBrokenSegments : reason != null;
     }
 }

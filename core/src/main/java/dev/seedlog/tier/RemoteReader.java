@@ -41,8 +41,9 @@ final class RemoteReader {
             boolean committedOnly) {
         int segmentNumber = uploaded.indexOf(offset);
         RemoteSegment segment = segmentNumber < uploaded.all().size() ? uploaded.all().get(segmentNumber) : null;
-        SegmentIndex index = segment == null ? null : indexes.get(indexOf(segment));
+        SegmentIndex index = segment == null || segment.baseOffset() > offset ? null : indexes.get(indexOf(segment));
         if (segment == null || index == null) {
+            // In a gap, the reader waits for the objects to return.
             return result(LogRead.COLD, List.of());
         }
         int number = index.chunkOf(offset);

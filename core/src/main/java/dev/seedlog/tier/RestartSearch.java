@@ -23,6 +23,8 @@ final class RestartSearch {
     private final Consumer<RemoteLog.@Nullable RestartPoint> done;
     /** The offset at which the follower begins if no state is found. */
     private long fallbackOffset;
+    /** The end of the uploads. During an outage, the leader's word counts that it has verified them. */
+    private long uploadedEndOffset = Long.MAX_VALUE;
 
     /** Prepares a search as {@link RemoteLog#findRestartPoint} describes it. */
     RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
@@ -37,15 +39,28 @@ final class RestartSearch {
 
     void start() {
         tier.count(TierMeter.RESTART_REQUESTS, 1);
-        if (ofLeader != null && !tier.context.settings.skipsAllUploaded()) {
+        if (prefersLeader() && !hasRecords()) {
             steps.run(this::endWithoutStore);
         } else {
-            tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, this::fail));
+            tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, error -> {
+                uploadedEndOffset = error.kind() == StoreError.Kind.NOT_FOUND ? 0 : Long.MAX_VALUE;
+                fail(error);
+            }));
         }
     }
 
+    private boolean prefersLeader() {
+        return ofLeader != null && !tier.context.settings.skipsAllUploaded();
+    }
+
+    private boolean hasRecords() {
+        return tier.log.logEndOffset() > tier.log.logStartOffset();
+    }
+
     private void onManifest(PartitionManifest manifest) {
-        if (manifest.leaderEpoch() != leaderEpoch) {
+        boolean isVoid = manifest.isVoid(tier.turnOffEpoch());
+        uploadedEndOffset = isVoid ? Long.MAX_VALUE : manifest.segments().endOffset();
+        if (prefersLeader() || isVoid || manifest.leaderEpoch() != leaderEpoch) {
             // Until the leader has claimed it, the manifest may describe another history than its log.
             endWithoutStore();
             return;
@@ -53,7 +68,7 @@ final class RestartSearch {
         RemoteSegments uploaded = manifest.segments();
         // A segment that was cut, or is of another topic, has no state for its end.
         Deque<RemoteSegment> candidates = new ArrayDeque<>(uploaded.between(minOffset - 1, Long.MAX_VALUE));
-        candidates.removeIf(segment -> segment.isRestored() || segment.endOffset() != segment.name().endOffset());
+        candidates.removeIf(segment -> segment.isRestored() || segment.isCut());
         // The store lacks the records after the manifest's end, so the follower must not skip them.
         fallbackOffset = Math.min(minOffset, uploaded.endOffset());
         tryNext(candidates, uploaded.epochOf(minOffset - 1));
@@ -86,9 +101,10 @@ final class RestartSearch {
     private void succeed(ProducerSnapshot producers, int epochBefore) {
         tier.restartReads.clear();
         if (tier.local.isUsable()) {
-            tier.local.setReliesOnStore(true);
+            tier.setReliesOnStore(true);
         }
-        done.accept(new RemoteLog.RestartPoint(producers, epochBefore));
+        boolean isOnlyCopy = hasRecords() && uploadedEndOffset < Math.min(tier.log.logEndOffset(), producers.offset());
+        done.accept(new RemoteLog.RestartPoint(producers, epochBefore, isOnlyCopy));
     }
 
     private void fail(StoreError error) {

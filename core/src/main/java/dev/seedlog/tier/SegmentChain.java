@@ -9,12 +9,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Selects, from the segments that were ever uploaded, a contiguous chain that leads into a local log. */
+/** Selects, from the segments that were ever uploaded, a chain of one history that leads into a local log. */
 public final class SegmentChain {
     private static final Comparator<Link> BY_UPLOAD =
-            Comparator.comparingInt((Link link) -> link.segment.name().leaderEpoch())
+            Comparator.comparing(Link::isIntact).thenComparingInt(link -> link.segment.name().leaderEpoch())
                     .thenComparingLong(link -> link.segment.uploadedMs());
 
     private final List<Link> candidates = new ArrayList<>();
@@ -22,9 +23,9 @@ public final class SegmentChain {
     /**
      * A segment that may be part of the log.
      *
-     * @param logStartOffset a start that the partition has had
+     * @param deletedBelow the end of a deletion that was recorded with it
      */
-    private record Link(RemoteSegment segment, LeaderEpochs epochs, long logStartOffset) {
+    private record Link(RemoteSegment segment, LeaderEpochs epochs, long deletedBelow, boolean isIntact) {
         int lastEpoch() {
             return epochs.epochOf(segment.endOffset() - 1);
         }
@@ -42,14 +43,20 @@ public final class SegmentChain {
 
     /** Adds the segments of a manifest or of an index. */
     public void add(RemoteSegments found) {
+        add(found, found.startOffset(), segment -> true);
+    }
+
+    /** Adds segments whose start need not be that of a deletion, and whose objects may be missing. */
+    void add(RemoteSegments found, long deletedBelow, Predicate<RemoteSegment> isIntact) {
         LeaderEpochs epochs = LeaderEpochs.of(found.epochs());
-        found.all().forEach(segment -> candidates.add(new Link(segment, epochs, found.startOffset())));
+        found.all().forEach(segment -> candidates.add(new Link(segment, epochs, deletedBelow, isIntact.test(segment))));
     }
 
     /**
-     * The chain that reaches furthest into the log. Other replicas may have deleted their copies up to its end.
+     * The chain that reaches furthest into the log. Other replicas may have deleted their copies up to its end. It
+     * starts at the last known deletion, and has a gap wherever no segment was found.
      *
-     * @param minStartOffset the partition is known to start there or later
+     * @param minStartOffset the end of a recorded deletion
      */
     RemoteSegments build(PartitionLog log, long minStartOffset) {
         long localStart = log.logStartOffset();
@@ -61,20 +68,20 @@ public final class SegmentChain {
             long endOffset = last.segment.endOffset();
             if (endOffset < maxEndOffset) {
                 RemoteSegments chain = endingAt(endOffset, last.lastEpoch(), minStartOffset, localStart);
-                if (chain.startOffset() <= localStart) {
+                maxEndOffset = chain.afterGapsBelow(0).startOffset();
+                if (maxEndOffset <= Math.max(localStart, minStartOffset)) {
                     return chain;
                 }
-                maxEndOffset = chain.startOffset();
             }
         }
         return endingAt(localStart, log.leaderEpochs().epochOf(localStart), minStartOffset, localStart);
     }
 
-    /** The chain that ends with the latest history, for a partition whose replicas are lost. */
+    /** The contiguous chain that ends with the latest history, for a partition whose replicas are lost. */
     public RemoteSegments latest() {
         return candidates.stream()
                 .max(Comparator.comparingInt(Link::lastEpoch).thenComparingLong(link -> link.segment.endOffset()))
-                .map(last -> endingAt(last.segment.endOffset(), last.lastEpoch(), 0, Long.MAX_VALUE))
+                .map(last -> endingAt(last.segment.endOffset(), last.lastEpoch(), 0, Long.MAX_VALUE).afterGapsBelow(0))
                 .orElse(RemoteSegments.emptyAt(0));
     }
 
@@ -87,10 +94,11 @@ public final class SegmentChain {
         while (offset > startOffset) {
             Link link = before(offset, epoch);
             if (link == null) {
-                break;
+                offset = endBefore(offset);
+                continue;
             }
-            links.addFirst(new Link(link.segment.cutAt(offset), link.epochs, link.logStartOffset));
-            startOffset = Math.max(startOffset, Math.min(link.logStartOffset, maxStartOffset));
+            links.addFirst(new Link(link.segment.cutAt(offset), link.epochs, link.deletedBelow, link.isIntact));
+            startOffset = Math.max(startOffset, Math.min(link.deletedBelow, maxStartOffset));
             offset = link.segment.baseOffset();
             epoch = link.epochs.epochOf(offset);
         }
@@ -98,11 +106,17 @@ public final class SegmentChain {
         for (Link link : links) {
             epochs.append(link.epochs.between(link.segment.baseOffset(), link.segment.endOffset()));
         }
-        return new RemoteSegments(offset, links.stream().map(Link::segment).toList(), epochs.entries())
+        return new RemoteSegments(0, links.stream().map(Link::segment).toList(), epochs.entries())
                 .startingAt(startOffset);
     }
 
-    /** The latest history that can precede an offset; of its segments, that of the latest upload. */
+    /** The last end of a segment before an offset; 0 if there is none. */
+    private long endBefore(long offset) {
+        return candidates.stream().mapToLong(link -> link.segment.endOffset()).filter(end -> end < offset).max()
+                .orElse(0);
+    }
+
+    /** The latest history that can precede an offset; of its segments, the latest intact upload. */
     private @Nullable Link before(long offset, int maxEpoch) {
         return candidates.stream().filter(link -> link.canPrecede(offset, maxEpoch))
                 .max(Comparator.comparingInt((Link link) -> link.epochs.epochOf(offset - 1)).thenComparing(BY_UPLOAD))

@@ -166,7 +166,7 @@ final class SegmentUpload {
             fail("its records do not end at offset " + name.endOffset() + ", or are not stable");
             return;
         }
-        SegmentIndex index = new SegmentIndex(name, tier.startOffset(), tier.context.env.clock().epochMillis(),
+        SegmentIndex index = new SegmentIndex(name, tier.deletedBelow(), tier.context.env.clock().epochMillis(),
                 chunks.finish(), log.leaderEpochs().between(name.baseOffset(), name.endOffset()),
                 log.abortedTransactions(name.baseOffset(), name.endOffset()),
                 producers == null ? BufferSlice.EMPTY : BufferSlice.of(producers.bytes()));

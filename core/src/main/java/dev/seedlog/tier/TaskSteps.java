@@ -51,6 +51,14 @@ final class TaskSteps {
         retry(again);
     }
 
+    /** The same for an error that is normal for a moment, so that it is only logged if it lasts. */
+    void retryQuietly(StoreError error, Runnable again) {
+        if (isFailing()) {
+            logFailure(error);
+        }
+        retry(again);
+    }
+
     /** Runs a step after the backoff. Its last quarter is random, so that partitions do not retry together. */
     void retry(Runnable again) {
         long backoffNanos = context.settings.backoffNanosAfter(++failures);

@@ -1,20 +1,35 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Invariant;
 import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ObjectStoreConfig;
+import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.store.ObjectStore;
+import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.StorageImage;
+import dev.seedlog.metadata.StoreIdentity;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.PartitionObjects;
 import dev.seedlog.tier.bucket.SegmentIndex;
+import dev.seedlog.tier.bucket.TopicDescription;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +43,8 @@ final class TierContext {
     private static final int MAX_UPLOADS = 8;
 
     final ShardEnv env;
+    final int brokerId;
+    final List<String> logDirs;
     final MetadataView metadata;
     final RandomSource random;
     final ObjectStore store;
@@ -55,6 +72,8 @@ final class TierContext {
         Config config = node.config();
         ObjectStoreConfig location = node.objectStore().orElse(null);
         this.env = env;
+        this.brokerId = node.nodeId();
+        this.logDirs = node.logDirs();
         this.metadata = metadata;
         this.random = env.random().fork("tier");
         this.settings = TierSettings.of(config);
@@ -73,11 +92,53 @@ final class TierContext {
         this.chunkBuffers = new ChunkBuffers(settings.chunkBytes());
         this.chunks =
                 new RemoteCache<>(env, cacheBytes - indexBytes, fetchQuota, () -> settings, chunkBuffers::release);
-        this.check = new StoreCheck(this, node.nodeId());
+        this.check = new StoreCheck(this);
     }
 
-    PartitionObjects objectsOf(PartitionLog log) {
-        return new PartitionObjects(store, BucketLayout.partitionPrefix(log.partition(), log.topicId()), origins);
+    PartitionObjects objectsOf(TopicPartition partition, Uuid topicId) {
+        return new PartitionObjects(store, BucketLayout.partitionPrefix(partition, topicId), origins);
+    }
+
+    StoreIdentity storeIdentity() {
+        return metadata.image().storage().store();
+    }
+
+    /** See {@link StorageImage#turnOffEpoch}. */
+    int turnOffEpoch(PartitionLog log) {
+        return metadata.image().storage().turnOffEpoch(log.topicId(), log.partition().partition());
+    }
+
+    /** Whether no active broker has a lower id. This one then does the work that is needed once in the cluster. */
+    boolean isFirstBroker() {
+        ClusterImage cluster = metadata.image().cluster();
+        return cluster.brokers().headMap(brokerId).keySet().stream().noneMatch(cluster::isActive);
+    }
+
+    TopicDescription describeTopic(PartitionLog log) {
+        String name = log.partition().topic();
+        MetadataImage image = metadata.image();
+        TopicImage topic = image.topics().topic(log.topicId());
+        SortedMap<String, String> configs = new TreeMap<>(image.configs().of(ConfigResource.topic(name)));
+        configs.put(TopicConfigKeys.RETENTION_MS.name(), String.valueOf(log.config().retentionMs()));
+        configs.put(TopicConfigKeys.RETENTION_BYTES.name(), String.valueOf(log.config().retentionBytes()));
+        // It has an offset for each partition, and says nothing that a later restore needs.
+        configs.remove(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS.name());
+        return new TopicDescription(name, log.topicId(), topic == null ? 0 : topic.partitionCount(), configs);
+    }
+
+    /** Deletes an object of a segment. */
+    void deleteObject(TopicPartition partition, String key, DeletionReason reason, StoreDone<Boolean> done) {
+        Invariant.check(check.isPassed(), "tier-store-checked", partition,
+                "an object is deleted in a store that has failed its check");
+        LOG.debug("Partition {}: deletes {} ({})", partition, key, reason);
+        metrics.mark(partition.topic(), TierMeter.DELETE_REQUESTS, 1);
+        store.delete(key, StoreDone.of(deleted -> {
+            env.probes().hit("tier.object.deleted");
+            done.onSuccess(true);
+        }, error -> {
+            metrics.mark(partition.topic(), TierMeter.DELETE_ERRORS, 1);
+            done.onFailure(error);
+        }));
     }
 
     long nowNanos() {

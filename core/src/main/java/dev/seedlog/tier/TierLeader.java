@@ -14,15 +14,10 @@ final class TierLeader {
     private long nextSweepNanos;
     private long sweptStartOffset;
 
-    /**
-     * Creates the duties; {@link #start} begins them.
-     *
-     * @param isDisabled whether tiered storage was turned off, so that all objects are to be deleted
-     */
-    TierLeader(PartitionTier tier, int leaderEpoch, boolean isDisabled) {
+    TierLeader(PartitionTier tier, int leaderEpoch) {
         this.tier = tier;
         this.leaderEpoch = leaderEpoch;
-        this.manifest = new ManifestOwner(tier, leaderEpoch, isDisabled, this::onManifestChanged);
+        this.manifest = new ManifestOwner(tier, leaderEpoch, this::onManifestChanged);
         this.uploader = new Uploader(tier, manifest, leaderEpoch, this::requestFullSweep);
         this.sweep = new ObjectSweep(tier, manifest, uploader);
     }
@@ -31,7 +26,7 @@ final class TierLeader {
         nextSweepNanos = tier.context.nowNanos() + tier.context.settings.sweepIntervalNanos();
         // The first sweep lets the uploads begin.
         requestFullSweep();
-        manifest.load();
+        manifest.start();
     }
 
     private void requestFullSweep() {
@@ -40,8 +35,8 @@ final class TierLeader {
 
     /** Called at each {@code remote.log.manager.task.interval.ms}. */
     void tick() {
-        PartitionManifest claimed = manifest.claimed();
-        if (claimed == null) {
+        PartitionManifest settled = manifest.settled();
+        if (settled == null) {
             return;
         }
         boolean isSweepDue = tier.context.nowNanos() - nextSweepNanos >= 0;
@@ -49,18 +44,17 @@ final class TierLeader {
             nextSweepNanos = tier.context.nowNanos() + tier.context.settings.sweepIntervalNanos();
             requestFullSweep();
         }
-        if (!claimed.isDisabled()) {
-            RemoteSegments uploaded = claimed.segments();
-            // Holes that were given up can move the local start beyond the manifest's end.
-            if (isSweepDue || uploaded.endOffset() < tier.log.logStartOffset()) {
-                manifest.load();
-            }
-            TotalRetention retention = TotalRetention.of(tier.log.config(), uploaded,
-                    tier.local.closedSegments(uploaded.endOffset(), tier.log.highWatermark()),
-                    tier.local.bytesFrom(uploaded.endOffset()), tier.context.env.clock().epochMillis());
-            manifest.advanceStart(retention.startOffset(), retention.reason());
-            manifest.update();
+        if (isSweepDue || !tier.gaps().isEmpty()) {
+            manifest.reload();
         }
+        RemoteSegments uploaded = settled.segments();
+        TotalRetention retention = TotalRetention.of(tier.log.config(), uploaded,
+                tier.local.closedSegments(uploaded.endOffset(), tier.log.highWatermark()),
+                tier.local.bytesFrom(uploaded.endOffset()), tier.context.env.clock().epochMillis());
+        if (retention.startOffset() > uploaded.startOffset()) {
+            manifest.deleteBelow(retention.startOffset(), retention.reason());
+        }
+        manifest.update();
         advance();
     }
 
@@ -71,8 +65,8 @@ final class TierLeader {
 
     private void advance() {
         PartitionManifest claimed = manifest.claimed();
-        if (claimed != null && claimed.segments().startOffset() > sweptStartOffset) {
-            sweptStartOffset = claimed.segments().startOffset();
+        if (claimed != null && claimed.deletedBelow() > sweptStartOffset) {
+            sweptStartOffset = claimed.deletedBelow();
             sweep.request(sweptStartOffset);
         }
         sweep.advance();

@@ -11,7 +11,7 @@ enum TierMeter {
     FETCH_BYTES("RemoteFetchBytesPerSec", "bytes"),
     FETCH_REQUESTS("RemoteFetchRequestsPerSec", "requests"),
     FETCH_ERRORS("RemoteFetchErrorsPerSec", "requests"),
-    /** Deletions of objects, two for each segment. */
+    /** Deletions of objects, up to three for each segment. */
     DELETE_REQUESTS("RemoteDeleteRequestsPerSec", "requests"),
     DELETE_ERRORS("RemoteDeleteErrorsPerSec", "requests"),
     /** Searches of followers for the offset at which they begin their log. */

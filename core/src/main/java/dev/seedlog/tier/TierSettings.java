@@ -15,9 +15,11 @@ import dev.seedlog.env.store.ObjectStore;
  * @param chunkBytes {@code seedlog.remote.chunk.bytes}
  * @param fetchMaxWaitMs {@code remote.fetch.max.wait.ms}
  * @param skipsAllUploaded {@code follower.fetch.last.tiered.offset.enable}
+ * @param adoptionCode {@code seedlog.remote.storage.adopt}
  */
 record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNanos, long maxBackoffNanos,
-        int chunkBytes, int fetchMaxWaitMs, boolean skipsAllUploaded) {
+        int chunkBytes, int fetchMaxWaitMs, boolean skipsAllUploaded, String adoptionCode) {
+    private static final long MAX_STAMP_INTERVAL_NANOS = Nanos.ofSeconds(60);
     private static final int CHUNKS_IN_PART = 4;
 
     static TierSettings of(Config config) {
@@ -27,7 +29,13 @@ record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNan
                 Nanos.ofMillis(config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_TASK_RETRY_BACKOFF_MAX_MS)),
                 config.getInt(BrokerConfigKeys.SEEDLOG_REMOTE_CHUNK_BYTES),
                 config.getInt(BrokerConfigKeys.REMOTE_FETCH_MAX_WAIT_MS),
-                config.getBoolean(BrokerConfigKeys.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE));
+                config.getBoolean(BrokerConfigKeys.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE),
+                config.getString(BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_ADOPT));
+    }
+
+    /** The time between two stamps. A copy of the store or of the cluster that is younger may pass for the original. */
+    long stampIntervalNanos() {
+        return Math.min(sweepIntervalNanos, MAX_STAMP_INTERVAL_NANOS);
     }
 
     /** The size of each part of an upload but the last. */

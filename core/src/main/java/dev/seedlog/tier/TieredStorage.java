@@ -4,23 +4,31 @@ import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.PartitionLog;
-import dev.seedlog.log.config.TieringConfig;
+import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.StoreIdentity;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
+import dev.seedlog.wire.StoreStatus;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The tiered storage of a shard (Kafka's RemoteLogManager). It follows the settings and roles of the shard's logs. */
 public final class TieredStorage {
@@ -30,10 +38,11 @@ public final class TieredStorage {
     private static final long MAX_DEFAULT_CACHE_BYTES = 256 * 1024 * 1024;
 
     private final TierContext context;
-    private final int brokerId;
     private final boolean hasStore;
     private final Consumer<PartitionLog> onChanged;
     private final Map<PartitionLog, PartitionTier> tiers = new LinkedHashMap<>();
+    private final Map<PartitionLog, TurnOffSweep> turnedOff = new LinkedHashMap<>();
+    private final StoreStamper stamper;
     private final DeletedTopics deletedTopics;
     private final TaskSteps quotaUpdates;
     private Config config;
@@ -43,18 +52,20 @@ public final class TieredStorage {
      * Sends nothing before {@link #start}.
      *
      * @param onChanged called when the start of a log has moved, or requests that wait for it may be able to continue
+     * @param propose sends the next identity of the store to the controller
      */
-    public TieredStorage(ShardEnv env, NodeConfig node, MetadataView metadata, Consumer<PartitionLog> onChanged) {
+    public TieredStorage(ShardEnv env, NodeConfig node, MetadataView metadata, Consumer<PartitionLog> onChanged,
+            Consumer<StoreIdentity> propose) {
         this.config = node.config();
         long cacheBytes = config.isSet(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES)
                 ? config.getLong(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES)
                 : Math.min(HeapShare.remoteReadBytes(env.shards().memoryBytes()),
                         MAX_DEFAULT_CACHE_BYTES * env.shards().count());
         this.context = new TierContext(env, node, metadata, cacheBytes / env.shards().count());
-        this.brokerId = node.nodeId();
         this.hasStore = node.objectStore().isPresent();
         this.onChanged = onChanged;
-        this.deletedTopics = new DeletedTopics(context, brokerId);
+        this.deletedTopics = new DeletedTopics(context);
+        this.stamper = new StoreStamper(context, propose);
         this.quotaUpdates = new TaskSteps(context, "divide the remote quotas");
     }
 
@@ -64,6 +75,7 @@ public final class TieredStorage {
             context.check.start(clusterId);
             if (isFirstShard()) {
                 deletedTopics.start();
+                stamper.start();
             }
         }
     }
@@ -87,20 +99,15 @@ public final class TieredStorage {
         if (Math.min(copyLimit, fetchLimit) != Long.MAX_VALUE && context.env.shards().count() > 1) {
             MetadataImage image = context.metadata.image();
             long ofBroker = image.topics().byId().values().stream()
-                    .filter(topic -> isSet(image, topic, TopicConfigKeys.REMOTE_STORAGE_ENABLE))
+                    .filter(topic -> image.configs().isTiered(topic.name()))
                     .flatMap(topic -> topic.partitions().values().stream())
-                    .filter(partition -> partition.leader() == brokerId).count();
-            long ofShard = tiers.values().stream().filter(tier -> tier.isLeader() && tier.isEnabled()).count();
+                    .filter(partition -> partition.leader() == context.brokerId).count();
+            long ofShard = tiers.values().stream().filter(PartitionTier::isLeader).count();
             share = Math.max(1.0, ofShard) / Math.max(1, Math.max(ofShard, ofBroker));
             quotaUpdates.runIn(context.settings.intervalNanos(), this::divideQuotas);
         }
         context.copyQuota.limit(copyLimit, share);
         context.fetchQuota.limit(fetchLimit, share);
-    }
-
-    private static boolean isSet(MetadataImage image, TopicImage topic, ConfigKey key) {
-        String value = image.configs().value(ConfigResource.topic(topic.name()), key.name());
-        return value != null && value.strip().equalsIgnoreCase("true");
     }
 
     /** Applies a metadata change, after the replicas have done so. */
@@ -114,11 +121,31 @@ public final class TieredStorage {
             if (delta.after().topics().topic(topic.name()) == null) {
                 context.metrics.removeTopic(topic.name());
             }
-            if (hasStore && isFirstShard() && (isSet(before, topic, TopicConfigKeys.REMOTE_STORAGE_ENABLE)
-                    || isSet(before, topic, TopicConfigKeys.REMOTE_LOG_DELETE_ON_DISABLE))) {
-                deletedTopics.onDeleted(topic);
+            if (hasStore && isFirstShard()
+                    && (before.configs().isTiered(topic.name()) || before.storage().turnOffEpoch(id, 0) > 0)) {
+                deletedTopics.onDeleted();
             }
         }
+        if (hasStore && !isStopped) {
+            followStore(before, delta.after());
+        }
+    }
+
+    private void followStore(MetadataImage before, MetadataImage after) {
+        boolean isStamped = !before.storage().store().equals(after.storage().store());
+        boolean isAdopted = adoptionIn(after) != null && !Objects.equals(adoptionIn(before), adoptionIn(after));
+        if (isStamped && isFirstShard()) {
+            stamper.onIdentityChanged();
+        } else if (isAdopted && isFirstShard()) {
+            stamper.begin();
+        }
+        if ((isStamped || isAdopted) && !context.check.isPassed()) {
+            context.check.checkNow();
+        }
+    }
+
+    private static @Nullable String adoptionIn(MetadataImage image) {
+        return image.configs().value(ConfigResource.ALL_BROKERS, BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_ADOPT.name());
     }
 
     /**
@@ -127,34 +154,88 @@ public final class TieredStorage {
      * @param leaderEpoch the epoch in which this broker leads it; -1 if it does not
      */
     public void update(PartitionLog log, int leaderEpoch) {
-        TieringConfig wanted = log.config().tiering();
-        boolean isWanted = !isStopped && (wanted.isEnabled() || wanted.deletesOnDisable() && hasStore);
-        PartitionTier tier = tiers.get(log);
-        if (tier != null && !isStopped && (!isWanted || tier.isEnabled() != wanted.isEnabled())) {
-            remove(log);
-            onChanged.accept(log);
-            tier = null;
+        if (isStopped) {
+            return;
+        } else if (!log.config().tiering().isEnabled()) {
+            updateWithoutTiering(log, hasStore && leaderEpoch >= 0 ? context.turnOffEpoch(log) : 0);
+            return;
         }
-        if (tier == null && isWanted) {
+        PartitionTier tier = tiers.get(log);
+        if (tier == null) {
+            remove(log);
             tier = new PartitionTier(context, log, onChanged);
             tiers.put(log, tier);
             context.metrics.addTopic(log.partition().topic());
         }
-        TierLeader leader = tier == null ? null : tier.leader();
-        if (tier != null && leaderEpoch < 0) {
+        TierLeader leader = tier.leader();
+        if (leaderEpoch < 0) {
             tier.resign();
-        } else if (tier != null && (leader == null || leader.leaderEpoch != leaderEpoch)) {
+        } else if (leader == null || leader.leaderEpoch != leaderEpoch) {
             tier.lead(leaderEpoch);
         }
     }
 
-    /** The replica of this log is deleted. Its objects stay. */
+    /** {@code turnOffEpoch} is 0 unless this broker has to delete the log's uploads. */
+    private void updateWithoutTiering(PartitionLog log, int turnOffEpoch) {
+        TurnOffSweep running = turnedOff.get(log);
+        if (running != null && running.turnOffEpoch() == turnOffEpoch) {
+            return;
+        } else if (tiers.containsKey(log)) {
+            onChanged.accept(log);
+        }
+        remove(log);
+        if (turnOffEpoch > 0) {
+            TurnOffSweep sweep = new TurnOffSweep(context, log);
+            turnedOff.put(log, sweep);
+            sweep.start();
+        }
+    }
+
+    /**
+     * Prepares the appendable log of an elected replica, and returns whether it may lead now. Otherwise the caller asks
+     * again after {@code onProgress}, and when the log becomes appendable. See {@link LeaderCatchUp}.
+     */
+    public boolean prepareToLead(PartitionLog log, PartitionImage elected, Runnable onProgress) {
+        PartitionTier tier = tiers.get(log);
+        try {
+            return tier == null || !isStopped && tier.prepareToLead(elected, onProgress);
+        } catch (LogDirectoryOffline e) {
+            return false;
+        }
+    }
+
+    /** Passes on the transactions that a prepared log must end before any write, each with whether it has committed. */
+    public void forEachLostMarker(PartitionLog log, BiConsumer<ProducerEntry, Boolean> action) {
+        PartitionTier tier = tiers.get(log);
+        if (tier != null) {
+            tier.forEachLostMarker(action);
+        }
+    }
+
+    /** Ends all work for a log. Its objects stay. */
     public void remove(PartitionLog log) {
         PartitionTier tier = tiers.remove(log);
         if (tier != null) {
             tier.stop();
             log.tiers().attach(null);
         }
+        TurnOffSweep sweep = turnedOff.remove(log);
+        if (sweep != null) {
+            sweep.stop();
+        }
+    }
+
+    /** The state of the store and of this shard's tiered partitions. */
+    public StoreStatus status() {
+        List<String> problems = new ArrayList<>();
+        tiers.forEach((log, tier) -> Optional.ofNullable(tier.problem())
+                .ifPresent(problem -> problems.add(log.partition() + ": " + problem)));
+        turnedOff.entrySet().stream().filter(each -> each.getValue().isFailing())
+                .forEach(each -> problems.add(each.getKey().partition() + ": " + PartitionTier.REQUESTS_FAIL));
+        String problem = hasStore || tiers.isEmpty() ? context.check.problem() : UnconfiguredStore.ERROR.toString();
+        return new StoreStatus(hasStore ? context.store.url() : "", problem, context.check.adoptionCode(),
+                problems.size(), problems.stream()
+                        .filter(each -> problem.isEmpty() || !each.endsWith(PartitionTier.REQUESTS_FAIL)).toList());
     }
 
     /** The memory that the cache and the running uploads take, on and off the heap. */
@@ -166,13 +247,14 @@ public final class TieredStorage {
     /** Reports the metrics, if the node has a store or a tiered topic. */
     public void report(MetricReport report) {
         if (hasStore || !tiers.isEmpty()) {
+            StoreStatus status = status();
             context.metrics.report(report, tiers.values());
             context.indexes.report(report, "remote-index-bytes");
             context.chunks.report(report, "remote-read-bytes");
             report.gauge(MetricName.of("kafka.server", "TieredStorage", "FailingPartitionCount"),
-                    tiers.values().stream().filter(PartitionTier::isFailing).count());
+                    status.failingPartitions());
             report.gauge(MetricName.of("kafka.server", "TieredStorage", "StoreCheckFailing"),
-                    !hasStore || context.check.isFailing() ? 1 : 0, MetricValue.Merge.MAX);
+                    status.problem().isEmpty() ? 0 : 1, MetricValue.Merge.MAX);
         }
     }
 
@@ -180,6 +262,8 @@ public final class TieredStorage {
     public void stop() {
         isStopped = true;
         tiers.values().forEach(PartitionTier::stop);
+        turnedOff.values().forEach(TurnOffSweep::stop);
+        stamper.stop();
         deletedTopics.stop();
         quotaUpdates.stop();
         context.check.stop();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * all segments, and does not take its first local offset for the start of a partition.
  */
 final class UnconfiguredStore implements ObjectStore {
-    private static final StoreError ERROR = new StoreError(StoreError.Kind.REJECTED, "seedlog.remote.storage.url",
+    static final StoreError ERROR = new StoreError(StoreError.Kind.REJECTED, "seedlog.remote.storage.url",
             "it is not set, or tiered storage is off, but this broker has a topic with remote.storage.enable=true");
 
     private final Timers timers;

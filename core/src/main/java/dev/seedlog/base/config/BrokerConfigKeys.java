@@ -222,6 +222,7 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_REMOTE_CACHE_BYTES = key("seedlog.remote.cache.bytes");
     public static final ConfigKey SEEDLOG_REMOTE_CHUNK_BYTES = key("seedlog.remote.chunk.bytes");
     public static final ConfigKey SEEDLOG_REMOTE_STORAGE_ACCESS_KEY_ID = key("seedlog.remote.storage.access.key.id");
+    public static final ConfigKey SEEDLOG_REMOTE_STORAGE_ADOPT = key("seedlog.remote.storage.adopt");
     public static final ConfigKey SEEDLOG_REMOTE_STORAGE_ENDPOINT = key("seedlog.remote.storage.endpoint");
     public static final ConfigKey SEEDLOG_REMOTE_STORAGE_REGION = key("seedlog.remote.storage.region");
     public static final ConfigKey SEEDLOG_REMOTE_STORAGE_SECRET_ACCESS_KEY =

@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.StoreStatus;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
@@ -40,7 +41,7 @@ public final class ClusterCalls {
      * @param setAsideBytes empty for Apache Kafka
      * @param rejectedLogins the addresses of other nodes at which the broker cannot log in, each with the reason
      */
-    public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins) {
+    public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins, StoreStatus store) {
     }
 
     /** The brokers, sorted by id. Apache Kafka before 4.0 leaves out the fenced ones. */
@@ -63,12 +64,14 @@ public final class ClusterCalls {
         return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
                 .topics(List.of())
                 .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS
-                        ? RejectedLoginsField.append(SetAsideField.of(0), new TreeMap<>()) : List.of())
+                        ? StoreStatus.NONE.appendTo(RejectedLoginsField.append(SetAsideField.of(0), new TreeMap<>()))
+                        : List.of())
                 .build(), (body, version) -> {
                     DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
                     return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
                             : AdminCall.Response.of(new BrokerDetails(SetAsideField.in(response.unknownTaggedFields()),
-                                    RejectedLoginsField.in(response.unknownTaggedFields())));
+                                    RejectedLoginsField.in(response.unknownTaggedFields()),
+                                    StoreStatus.in(response.unknownTaggedFields())));
                 });
     }
 }

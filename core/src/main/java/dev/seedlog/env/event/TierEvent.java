@@ -51,6 +51,16 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
+    /** An elected replica lacks uploaded records, and continues after them, so that no offset is reused. */
+    record ContinuedAfterUploads(TopicPartition partition, long logEndOffset, long uploadedEndOffset)
+            implements TierEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: its log ends at offset {}, and its uploads at {}. It continues there; any later"
+                    + " records are lost", partition, logEndOffset, uploadedEndOffset);
+        }
+    }
+
     /** The leader lacks uploaded records, after an unclean election or a loss of data. */
     record CutManifest(TopicPartition partition, long firstOffset, long lastOffset, String url) implements TierEvent {
         @Override
@@ -76,7 +86,7 @@ public sealed interface TierEvent extends PartitionEvent {
         @Override
         public void log(Logger to) {
             to.warn("Partition {}: the objects below offset {} in {} do not connect to its log. They are not served,"
-                    + " and stay until the topic is deleted", partition, belowOffset, url);
+                    + " and stay until they do, or retention passes them", partition, belowOffset, url);
         }
     }
 }

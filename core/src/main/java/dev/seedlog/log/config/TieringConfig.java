@@ -7,15 +7,14 @@ import java.util.List;
  *
  * @param isEnabled {@code remote.storage.enable}
  * @param copies whether segments are uploaded and then deleted locally; {@code remote.log.copy.disable} ends that
- * @param deletesOnDisable {@code remote.log.delete.on.disable}
  * @param localRetentionMs the effective {@code local.retention.ms}; negative for no limit
  * @param localRetentionBytes the effective {@code local.retention.bytes}; negative for no limit
  * @param restoredOffsets {@code seedlog.remote.restored.offsets}
  */
-public record TieringConfig(boolean isEnabled, boolean copies, boolean deletesOnDisable, long localRetentionMs,
+public record TieringConfig(boolean isEnabled, boolean copies, long localRetentionMs,
         long localRetentionBytes, List<Long> restoredOffsets) {
     /** A topic without tiered storage. */
-    public static final TieringConfig OFF = new TieringConfig(false, false, false, -1, -1, List.of());
+    public static final TieringConfig OFF = new TieringConfig(false, false, -1, -1, List.of());
 
     /** The offset of the first record that a restored partition gets in this cluster; otherwise 0. */
     public long restoredOffset(int partition) {

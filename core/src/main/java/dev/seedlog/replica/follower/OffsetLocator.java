@@ -100,7 +100,12 @@ final class OffsetLocator {
                 return;
             }
             try {
-                partition.restartAt(point.producers());
+                if (point.isOnlyCopy()) {
+                    // A truncation sets committed records aside. The next fetch leads here again.
+                    partition.truncateTo(partition.log().logStartOffset());
+                } else {
+                    partition.restartAt(point.producers());
+                }
                 listener.onLocated(partition);
             } catch (LogDirectoryOffline e) {
                 listener.onUnusable(partition, e);

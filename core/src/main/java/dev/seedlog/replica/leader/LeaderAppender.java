@@ -184,6 +184,10 @@ public final class LeaderAppender {
                 return AppendOutcome.rejected(ErrorCode.forCode(status.errorCode()), null);
             }
         }
+        return appendMarker(leader, marker);
+    }
+
+    AppendOutcome appendMarker(PartitionLeader leader, TransactionMarker marker) {
         AppendOutcome outcome = queue(leader, withinLimit(leader, marker).toBatch(builder, clock.epochMillis()),
                 AppendOrigin.COORDINATOR, false);
         if (outcome.accepted()) {

@@ -9,6 +9,7 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.replica.metrics.TopicMeter;
 import dev.seedlog.replica.served.ServedPartition;
@@ -176,6 +177,12 @@ public final class PartitionLeader extends ServedPartition {
 
     int minInsyncReplicas() {
         return Math.min(settings.minInsyncReplicas(), replicas.replicaCount());
+    }
+
+    /** Appends a marker again that was committed once, and then lost with the end of the log. */
+    public void restoreMarker(ProducerEntry producer, boolean isCommit) {
+        appender.appendMarker(this, new TransactionMarker(producer.producerId(), producer.epoch(), isCommit,
+                Math.max(0, producer.coordinatorEpoch()), 0));
     }
 
     /** Asks the {@link ProducerBudget} before a coordinator appends for a producer. Returns the rejection. */

@@ -93,15 +93,13 @@ public final class ImageTopicConfigs implements TopicConfigs {
     }
 
     private static TieringConfig tieringOf(TopicConfig config, List<String> cleanup) {
-        boolean isEnabled = config.getBoolean(TopicConfigKeys.REMOTE_STORAGE_ENABLE);
-        boolean deletesOnDisable = config.getBoolean(TopicConfigKeys.REMOTE_LOG_DELETE_ON_DISABLE);
-        if (!isEnabled && !deletesOnDisable) {
+        if (!config.getBoolean(TopicConfigKeys.REMOTE_STORAGE_ENABLE)) {
             return TieringConfig.OFF;
         }
         // A broker's own default can compact a tiered topic, although the controller rejects that.
-        boolean copies = isEnabled && !config.getBoolean(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE)
+        boolean copies = !config.getBoolean(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE)
                 && !cleanup.contains("compact");
-        return new TieringConfig(isEnabled, copies, deletesOnDisable,
+        return new TieringConfig(true, copies,
                 LocalRetention.TIME.limit(config), LocalRetention.SIZE.limit(config), config.restoredOffsets());
     }
 

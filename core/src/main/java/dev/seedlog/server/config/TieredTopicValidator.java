@@ -23,6 +23,8 @@ import org.pcollections.TreePMap;
 /**
  * Validates changes of tiered topics, and of the defaults that reach them (KIP-405, KIP-950). A rule is only checked if
  * the change concerns it, so a contradiction that is already in use does not prevent other changes.
+ *
+ * <p>{@code remote.log.delete.on.disable} acts only here, as the consent to turn tiering off.
  */
 final class TieredTopicValidator {
 

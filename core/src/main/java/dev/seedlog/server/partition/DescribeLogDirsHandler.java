@@ -10,6 +10,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.StoreStatus;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
- * (KIP-827), version 5 whether a directory is cordoned (KIP-1066). A request may ask for the {@link SetAsideField}
- * and the {@link RejectedLoginsField}.
+ * (KIP-827), version 5 whether a directory is cordoned (KIP-1066). A request may ask for the {@link SetAsideField},
+ * the {@link RejectedLoginsField} and the {@link StoreStatus}.
  */
 public final class DescribeLogDirsHandler {
 
@@ -37,14 +38,16 @@ public final class DescribeLogDirsHandler {
     private final Disk disk;
     private final LongSupplier setAsideBytes;
     private final Supplier<Map<String, String>> rejectedLogins;
+    private final Supplier<StoreStatus> store;
 
     /** Creates the handler. */
     public DescribeLogDirsHandler(Replicas replicas, Disk disk, LongSupplier setAsideBytes,
-            Supplier<Map<String, String>> rejectedLogins) {
+            Supplier<Map<String, String>> rejectedLogins, Supplier<StoreStatus> store) {
         this.replicas = replicas;
         this.disk = disk;
         this.setAsideBytes = setAsideBytes;
         this.rejectedLogins = rejectedLogins;
+        this.store = store;
     }
 
     void handle(RequestContext context, DescribeLogDirsRequest request) {
@@ -56,6 +59,9 @@ public final class DescribeLogDirsHandler {
                 ? SetAsideField.of(setAsideBytes.getAsLong()) : List.of();
         if (RejectedLoginsField.isIn(request.unknownTaggedFields())) {
             fields = RejectedLoginsField.append(fields, rejectedLogins.get());
+        }
+        if (StoreStatus.isIn(request.unknownTaggedFields())) {
+            fields = store.get().appendTo(fields);
         }
         context.respond(DescribeLogDirsResponse.builder().results(results).unknownTaggedFields(fields).build());
     }

@@ -6,6 +6,7 @@ import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.StoreStatus;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
@@ -43,6 +44,10 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
             Map<String, String> reasons = new TreeMap<>();
             responses.forEach(response -> reasons.putAll(RejectedLoginsField.in(response.unknownTaggedFields())));
             fields = RejectedLoginsField.append(fields, reasons);
+        }
+        if (StoreStatus.isIn(request.unknownTaggedFields())) {
+            fields = responses.stream().map(response -> StoreStatus.in(response.unknownTaggedFields()))
+                    .reduce(StoreStatus.NONE, StoreStatus::plus).appendTo(fields);
         }
         return DescribeLogDirsResponse.builder().results(new ArrayList<>(byPath.values())).unknownTaggedFields(fields)
                 .build();

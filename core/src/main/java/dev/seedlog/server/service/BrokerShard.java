@@ -21,6 +21,7 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.StoreStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -44,6 +45,9 @@ public interface BrokerShard {
 
     /** The addresses of other nodes at which this shard cannot log in, each with the reason. */
     Map<String, String> rejectedLogins();
+
+    /** The state of the object store, and of the tiered partitions of this shard. */
+    StoreStatus storeStatus();
 
     /** Finds the partitions of this shard for a client with a grant. */
     PartitionLookup partitions();

@@ -5,6 +5,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.store.ListedObject;
 import dev.seedlog.env.store.ObjectContent;
 import dev.seedlog.env.store.ObjectStore;
+import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
 import dev.seedlog.record.BatchCursor;
@@ -12,7 +13,9 @@ import dev.seedlog.record.MutableRecordBatch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +71,11 @@ public final class PartitionObjects {
     /** Reads {@link BucketLayout#MANIFEST} or {@link BucketLayout#RESTORED}. */
     public void readManifest(String file, StoreDone<PartitionManifest> done) {
         readUnchecked(file, checked(url() + "/" + file, this::decodeManifest, done));
+    }
+
+    /** Replaces {@link BucketLayout#MANIFEST}. {@code done} gets its new version. */
+    public void writeManifest(PartitionManifest manifest, PutCondition condition, StoreDone<String> done) {
+        store.put(key(BucketLayout.MANIFEST), BufferSlice.of(manifest.encode()), condition, done);
     }
 
     /**
@@ -167,6 +175,14 @@ public final class PartitionObjects {
             }
         }
         return broken;
+    }
+
+    /** The segments that a listing does not show as verified. A restored segment has no local copy, and is left out. */
+    public List<RemoteSegment> findUnverified(List<RemoteSegment> segments, List<ListedObject> listing) {
+        Set<String> keys = new TreeSet<>();
+        listing.forEach(object -> keys.add(object.key()));
+        return segments.stream().filter(segment -> !segment.isRestored()
+                && !keys.contains(key(segment.name() + BucketLayout.VERIFIED_SUFFIX))).toList();
     }
 
     /**

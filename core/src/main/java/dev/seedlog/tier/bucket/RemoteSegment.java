@@ -21,6 +21,11 @@ public record RemoteSegment(SegmentName name, long endOffset, long sizeBytes, in
         return !origin.isEmpty();
     }
 
+    /** Whether its last records are no longer part of the log. */
+    public boolean isCut() {
+        return endOffset < name.endOffset();
+    }
+
     /** The time from which its age counts. */
     public long retentionTimestampMs() {
         return maxTimestampMs >= 0 ? maxTimestampMs : uploadedMs;

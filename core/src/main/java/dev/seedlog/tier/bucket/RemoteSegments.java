@@ -8,12 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The uploaded records of a partition. The segments are contiguous, and each ends above {@code startOffset}. Immutable.
+ * The uploaded records of a partition. Each segment ends above {@code startOffset}. Those of a stored manifest are
+ * contiguous; a leader that misses objects has a view with {@linkplain #gapsBelow gaps}. Immutable.
  *
  * @param startOffset the first offset of the partition in any tier; it may be within the first segment
  * @param epochs the leader epochs of the records
  */
 public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<EpochEntry> epochs) {
+    /** The offsets from one to before another one, which no segment has. */
+    public record Gap(long fromOffset, long toOffset) {
+    }
+
     /** A partition that starts at this offset, and has uploaded nothing. */
     public static RemoteSegments emptyAt(long startOffset) {
         return new RemoteSegments(startOffset, List.of(), List.of());
@@ -22,6 +27,27 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
     /** The offset at which the next upload begins. */
     public long endOffset() {
         return all.isEmpty() ? startOffset : all.get(all.size() - 1).endOffset();
+    }
+
+    /** The gaps before and between the segments, and from their end to an offset; in order. */
+    public List<Gap> gapsBelow(long offset) {
+        List<Gap> gaps = new ArrayList<>();
+        long nextOffset = startOffset;
+        for (RemoteSegment segment : all) {
+            if (segment.baseOffset() > nextOffset) {
+                gaps.add(new Gap(nextOffset, segment.baseOffset()));
+            }
+            nextOffset = segment.endOffset();
+        }
+        if (offset > nextOffset) {
+            gaps.add(new Gap(nextOffset, offset));
+        }
+        return gaps;
+    }
+
+    /** These segments from the end of the last of their {@link #gapsBelow} on. */
+    public RemoteSegments afterGapsBelow(long offset) {
+        return startingAt(gapsBelow(offset).stream().mapToLong(Gap::toOffset).max().orElse(startOffset));
     }
 
     public long sizeBytes() {

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The object that describes an uploaded segment. A lost manifest can be rebuilt from these.
  *
- * @param logStartOffset the start of the partition at the time of the upload
+ * @param logStartOffset the {@link PartitionManifest#deletedBelow} at the time of the upload
  * @param chunks at least one, in order
  * @param epochs the leader epochs of the records
  * @param aborted all aborted transactions that have records in the segment, even if their markers are in a later one

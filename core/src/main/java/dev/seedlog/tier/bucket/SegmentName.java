@@ -24,7 +24,7 @@ public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int le
             .thenComparingLong(SegmentName::endOffset).thenComparingInt(SegmentName::lastEpoch)
             .thenComparingInt(SegmentName::leaderEpoch).thenComparingLong(SegmentName::attempt);
     private static final Pattern FILE =
-            Pattern.compile("00\\d{18}-(\\d{1,18})-(\\d{1,9})-(\\d{1,9})-([0-9a-f]{16})\\.(?:log|index)");
+            Pattern.compile("00\\d{18}-(\\d{1,18})-(\\d{1,9})-(\\d{1,9})-([0-9a-f]{16})\\.(?:log|index|verified)");
     private static final int BASE_DIGITS = 20;
 
     /** The segment to which a key belongs; null if it is of another kind. */

@@ -67,8 +67,7 @@ final class ObjectDamage {
         } else {
             String url = FaultSite.one(replaceable, random);
             byte[] content = requireNonNull(store.read(url));
-            // A listing does not show a flipped bit, so the replicas would delete their copies.
-            damage(victim, url, random.nextInt(2), random);
+            damage(victim, url, random.nextInt(3), random);
             prefixesWithDamage.add(victim.prefix);
             // Kafka's consumer throws if the next leader responds with CORRUPT_MESSAGE.
             recorder.damagedAtLeastUntil(victim.partition, site.world().nowNanos() + nanos + REMEMBERED_NANOS);
@@ -125,7 +124,8 @@ final class ObjectDamage {
         long localStart = directory == null ? Long.MAX_VALUE : ReplicaLog.firstOffset(leader.node().disk(), directory);
         return requireNonNull(manifestAt(victim.prefix)).segments().all().stream()
                 .filter(segment -> segment.baseOffset() >= localStart)
-                .flatMap(segment -> store.urls(victim.prefix + segment.name()).stream()).toList();
+                .flatMap(segment -> store.urls(victim.prefix + segment.name()).stream())
+                .filter(url -> !url.endsWith(BucketLayout.VERIFIED_SUFFIX)).toList();
     }
 
     /** The stored manifest; null if it is missing or damaged. */

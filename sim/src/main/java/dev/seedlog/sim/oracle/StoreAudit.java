@@ -145,7 +145,7 @@ final class StoreAudit implements StoreObserver {
 
     private boolean mayStay(@Nullable SegmentName name, TopicTiering tiering, UploadedPartition uploaded) {
         PartitionManifest manifest = uploaded.manifest;
-        if (name == null || manifest == null || name.endOffset() <= manifest.setAsideBelow()) {
+        if (name == null || manifest == null || manifest.setsAside(name) && tiering.isEnabled()) {
             return true;
         }
         RemoteSegments listed = manifest.segments();

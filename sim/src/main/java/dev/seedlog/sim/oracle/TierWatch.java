@@ -31,8 +31,8 @@ import java.util.Set;
 
 /**
  * Judges each write of a node to the object store when it takes effect. A manifest lists only objects that equal the
- * committed log, and drops records only as retention allows. A listed object is never deleted. So the records below
- * the end of any manifest are safe, and replicas need not have them.
+ * committed log, and drops records only as retention allows. An object is only deleted if its records have expired or
+ * are listed elsewhere. So the records below the end of any manifest are safe, and replicas need not have them.
  */
 final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
 
@@ -41,7 +41,6 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
     private final Recorder recorder;
     private final Map<Map.Entry<Uuid, Integer>, UploadedPartition> partitions = new HashMap<>();
     private final Set<Uuid> deletedTopics = new HashSet<>();
-    private final Set<Uuid> turnedOffTopics = new HashSet<>();
     private final Set<String> damagedTopics = new HashSet<>();
     private final Set<String> reportedKinds = new HashSet<>();
 
@@ -57,8 +56,6 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         if (before.configs() != after.configs() || before.topics().byId().size() != after.topics().byId().size()) {
             before.topics().byId().keySet().stream().filter(id -> after.topics().topic(id) == null)
                     .forEach(deletedTopics::add);
-            after.topics().byId().values().stream().filter(topic -> TopicTiering.of(after, topic).isTurnedOff())
-                    .forEach(topic -> turnedOffTopics.add(topic.id()));
         }
     }
 
@@ -134,11 +131,25 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         if (topic != null && (name == null || uploaded.lists(name))) {
             broken("deleted-listed-object", Scope.of(new TopicPartition(topic.name(), object.partition())),
                     node + " deletes " + url + ", which the partition needs");
+        } else if (topic != null && !isDispensable(requireNonNull(name), object, uploaded)) {
+            broken("deleted-too-early", Scope.of(new TopicPartition(topic.name(), object.partition())),
+                    node + " deletes " + url + ", whose records have not expired, and are in no listed object");
         } else if (topic == null && !deletedTopics.contains(object.topicId())
                 && cluster.named(node).filter(server -> server.isOfHistory(cluster.metadata())).isPresent()) {
             broken("deleted-listed-object", Scope.of(Subject.node(node)),
                     node + " deletes " + url + ", although its cluster has not deleted that topic");
         }
+    }
+
+    private boolean isDispensable(SegmentName name, ObjectUrl object, UploadedPartition uploaded) {
+        return name.leaderEpoch() < turnOffEpoch(object.topicId(), object.partition())
+                || name.endOffset() <= uploaded.deletedBelow || uploaded.manifest != null
+                        && name.endOffset() > uploaded.manifest.setAsideBelow()
+                        && name.endOffset() <= uploaded.maxListedEnd;
+    }
+
+    private int turnOffEpoch(Uuid topicId, int partition) {
+        return cluster.metadata().newest().storage().turnOffEpoch(topicId, partition);
     }
 
     private void checkLocation(String node, String verb, String url) {
@@ -153,15 +164,19 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         PartitionManifest last = uploaded.manifest;
         RemoteSegments listed = next.segments();
         String subject = node + " writes a manifest of " + partition + " in epoch " + next.leaderEpoch();
+        int turnOffEpoch = turnOffEpoch(topic.id(), next.partition());
+        boolean isAfterTurnOff = last == null ? turnOffEpoch > 0
+                : last.isDisabled() || last.leaderEpoch() < Math.min(turnOffEpoch, next.leaderEpoch());
         // A damaged manifest fences no leader, and a rebuilt one lacks the segments that are damaged.
         if (last != null && !uploaded.isManifestDamaged && !mayBeDamaged(topic.name())) {
-            checkSuccessor(last, next, (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset),
-                    subject + ", " + what));
+            checkSuccessor(last, next, isAfterTurnOff,
+                    (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset),
+                            subject + ", " + what));
         }
-        if (next.isDisabled() && !turnedOffTopics.contains(topic.id())) {
+        if (next.isDisabled() && next.leaderEpoch() > turnOffEpoch) {
             broken("wrong-manifest", Scope.of(partition), subject + " that turns tiering off, but the topic has it on");
         }
-        if (turnedOffTopics.contains(topic.id()) && (next.isDisabled() || last == null || last.isDisabled())) {
+        if (isAfterTurnOff || next.isDisabled()) {
             uploaded.expiredBelow = Math.max(uploaded.expiredBelow, uploaded.maxListedEnd);
         }
         for (RemoteSegment segment : listed.all()) {
@@ -173,14 +188,16 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         uploaded.manifest = next;
         uploaded.isManifestDamaged = false;
         uploaded.expiredBelow = Math.max(uploaded.expiredBelow, listed.startOffset());
+        uploaded.deletedBelow = Math.max(uploaded.deletedBelow, next.deletedBelow());
         uploaded.maxListedEnd = Math.max(uploaded.maxListedEnd, listed.endOffset());
     }
 
-    private void checkSuccessor(PartitionManifest last, PartitionManifest next, Differences wrong) {
+    private void checkSuccessor(PartitionManifest last, PartitionManifest next, boolean isAfterTurnOff,
+            Differences wrong) {
         long endOffset = next.segments().endOffset();
         if (next.leaderEpoch() < last.leaderEpoch()) {
             wrong.add(endOffset, "after one of epoch " + last.leaderEpoch());
-        } else if (endOffset < last.segments().endOffset() && !next.isDisabled() && !last.isDisabled()
+        } else if (endOffset < last.segments().endOffset() && !isAfterTurnOff
                 && !last.segments().all().isEmpty() && !recorder.isBeyondBudget()) {
             wrong.add(endOffset,
                     "which drops the committed offsets " + endOffset + " to " + (last.segments().endOffset() - 1));

@@ -18,6 +18,8 @@ final class UploadedPartition {
     boolean isManifestDamaged;
     /** The records below this offset need not be in any tier. */
     long expiredBelow;
+    /** The end of the last deletion that a manifest has recorded. */
+    long deletedBelow;
     /** The largest end of any manifest. Replicas may delete their records below it. */
     long maxListedEnd;
     /** The contents by the names of the files. */

@@ -5,6 +5,7 @@ import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.metadata.StoreIdentity;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
@@ -80,6 +81,17 @@ final class PlantedTieringBugs {
         @Advice.OnMethodExit
         static void exit(@Advice.FieldValue("log") PartitionLog log, @Advice.Return long expiredEnd) {
             log.deleteRecordsBefore(expiredEnd, LogEvent.DeletionCause.UPLOADED);
+        }
+    }
+
+    /** Each store seems to be the cluster's own. */
+    static final class Current {
+        private Current() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) StoreIdentity.Match match) {
+            match = StoreIdentity.Match.CURRENT;
         }
     }
 

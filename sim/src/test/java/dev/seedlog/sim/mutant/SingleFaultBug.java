@@ -59,7 +59,7 @@ enum SingleFaultBug {
     /** An object counts as damaged after one damaged response. */
     ONE_BAD_READ_BELIEVED(Bug.in("tier.DamagedReads", "confirms/1", PlantedBugs.Always.class)),
     /** A rebuilt manifest lists none of the uploaded segments. */
-    REBUILT_WITHOUT_INDEXES(Bug.in("tier.SegmentChain", "add/1", PlantedBugs.Nothing.class)),
+    REBUILT_WITHOUT_INDEXES(Bug.in("tier.SegmentSearch", "add/1", PlantedBugs.Nothing.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug()),
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */

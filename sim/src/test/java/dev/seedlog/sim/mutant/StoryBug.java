@@ -83,6 +83,26 @@ enum StoryBug {
     DAMAGED_CHUNK_SERVED(
             Bug.in("tier.bucket.Chunk", "check/1", PlantedBugs.Nothing.class),
             "sim.tier.BadStoreTest", "aReadThatWasDamagedOnItsWayIsRepeated"),
+    /** A leader takes records that it cannot find for expired ones. */
+    MISSING_RECORDS_SKIPPED(
+            Bug.in("tier.PartitionTier", "reliesOnStore/0", PlantedClusterBugs.Never.class),
+            "sim.tier.WrongStoreTest", "onlyDeleteRecordsGivesUpTheRecordsThatAnAdoptedCopyLacks"),
+    /** The stamps of a store are not compared with the metadata. */
+    ANY_STORE_MATCHES(
+            Bug.in("metadata.StoreIdentity", "compare/2", PlantedTieringBugs.Current.class),
+            "sim.tier.WrongStoreTest", "aCloneDeletesNothingInTheStoreOfItsOriginal"),
+    /** A replica with a lost disk leads at once. */
+    LEADS_BEHIND_UPLOADS(
+            Bug.in("tier.LeaderCatchUp", "advance/0", PlantedBugs.Always.class),
+            "sim.tier.LeaderCatchUpTest", "anOnlyReplicaWithALostDiskWaitsForTheStoreAndKnowsItsProducers"),
+    /** A topic without tiering deletes any object. */
+    TURN_OFF_UNBOUNDED(
+            Bug.in("tier.TurnOffSweep", "isTurnedOff/1", PlantedBugs.Always.class),
+            "sim.tier.RecordedDeletionTest", "aStandingSettingDeletesNoLaterUpload"),
+    /** Objects that return are not listed again. */
+    RETURNED_OBJECTS_IGNORED(
+            Bug.in("tier.ManifestOwner", "takeBack/0", PlantedBugs.Nothing.class),
+            "sim.tier.RecordedDeletionTest", "objectsThatReturnBeforeAnAssumedStartAreTakenBack"),
     /** A replica that skips uploaded records does not load their producers. */
     NEW_REPLICA_WITHOUT_PRODUCERS(
             Bug.in("log.TieredLog", "installProducers/2", PlantedTieringBugs.NoProducers.class),

@@ -87,12 +87,14 @@ class BadObjectSweepTest {
                 // The location seems to belong to another cluster. Nothing is written until an operator corrects that.
                 t.expectReadsFrom(0);
                 t.store.write(url, original);
+            } else if (url.contains("/" + BucketLayout.STAMPS) && t.health("StoreCheckFailing") > 0) {
+                t.adopt();
             }
             assertTrue(t.cluster.call(PlacementCalls.reassign(PARTITION, List.of(3))).isOk());
             t.cluster.awaitLeader(NAME, 0, 3);
             t.produce(30).awaitUploaded(70).runFor(7_000);
             boolean isRepairable = segment == null || fault.kind() == FileFault.Kind.READ_ERROR
-                    || segment.baseOffset() >= LOCAL_START && !fault.kind().isInPlace();
+                    || segment.baseOffset() >= LOCAL_START || url.endsWith(BucketLayout.VERIFIED_SUFFIX);
             if (!isRepairable) {
                 expectAnErrorOrTheRecord(t, segment);
                 t.expectReadsFrom(segment.endOffset());

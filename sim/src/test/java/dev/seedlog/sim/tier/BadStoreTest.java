@@ -7,7 +7,6 @@ import static dev.seedlog.sim.tier.TieredTopic.NAME;
 import static dev.seedlog.sim.tier.TieredTopic.PARTITION;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
@@ -22,6 +21,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,12 +167,12 @@ class BadStoreTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"DELETED", "CUT"})
+    @EnumSource
     void aBadObjectIsUploadedAgainBeforeItsLocalRecordsAreDeleted(Damage damage) {
         try (var t = TieredTopic.cluster(2, "seedlog.remote.sweep.interval.ms", "3600000")
                 .create(new int[] {1, 2}, "local.retention.bytes", "-2")) {
             t.produce(35).awaitUploaded(30);
-            damage.apply(t, t.urls(".log").get(1), "");
+            damage.apply(t, t.urls(".log").get(1), t.urls(".log").get(0));
             t.alter("local.retention.bytes", "1").awaitLocalStart(30).expectReadsFrom(0);
             t.awaitOnlyListedObjects();
         }
@@ -219,6 +219,16 @@ class BadStoreTest {
     }
 
     @Test
+    void anIdleLeaderReplacesAManifestThatHasRotted() {
+        try (var t = TieredTopic.on(1)) {
+            t.produce(15).awaitLocalStart(10).store.flipBit(t.url("manifest"), 14);
+
+            t.runFor(7_000);
+            assertEquals(10, t.manifest().segments().endOffset());
+        }
+    }
+
+    @Test
     void anOldVersionOfTheManifestLosesNoSegment() {
         try (var t = TieredTopic.on(1)) {
             t.cluster.allowDamagedObjects(NAME);
@@ -230,17 +240,19 @@ class BadStoreTest {
     }
 
     @Test
-    void objectsBeforeAGapAreSetAsideWhenTheManifestIsRebuilt() {
+    void objectsBeforeAGapAreServedWhenTheManifestIsRebuilt() {
         try (var t = TieredTopic.on(1)) {
-            t.cluster.allowDataLoss().allowDamagedObjects(NAME);
-            t.produce(35).awaitLocalStart(30);
-            String first = t.urls(".log").get(0);
-            t.store.delete(t.urls(".log").get(1));
+            t.cluster.allowDamagedObjects(NAME);
+            Map<String, byte[]> second = t.produce(35).awaitLocalStart(30).backUp(t.urls(".log").get(1));
+            second.keySet().forEach(t.store::delete);
             t.store.delete(t.url("manifest"));
-            t.awaitOffset(EARLIEST, 20);
-            t.runFor(12_000);
-            assertNotNull(t.store.read(first));
-            t.expectReadsFrom(20);
+
+            t.awaitProblem("the offsets 10 to 19 are in neither tier").expectReadsFrom(20);
+            assertTrue(t.fetch(t.leader(), 0).records().sizeBytes() > 0);
+            assertEquals(0, t.fetch(t.leader(), 10).records().sizeBytes());
+
+            t.copyMissing(second);
+            t.expectReadsFrom(0);
         }
     }
 

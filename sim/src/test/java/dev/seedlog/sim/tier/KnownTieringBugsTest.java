@@ -23,6 +23,7 @@ import dev.seedlog.wire.message.FetchResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The situations in which Kafka's tiered storage has failed, and the races of our own design. */
@@ -213,13 +214,11 @@ class KnownTieringBugsTest {
         try (var t = TieredTopic.on(2)) {
             t.cluster.allowDataLoss().allowDeleteRecords(NAME);
             t.produce(15).awaitLocalStart(10).cluster.node(2).stop();
+            Map<String, byte[]> earlier = t.backUp(t.url(""));
             t.produce(40).awaitUploaded(50);
             assertTrue(t.cluster.call(RecordCalls.deleteBefore(PARTITION, 5)).isOk());
             List<String> lost = t.urls(".log").subList(2, 5);
-            t.leader().stop();
-            t.fail(StoreFault.OUTAGE);
-            t.cluster.node(2).start().awaitServing();
-            assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
+            electUncleanlyBeside(t, earlier);
             t.acknowledged.tailMap(15L).clear();
             t.produce(50).store.clearFaults();
             t.cluster.node(1).start();
@@ -235,16 +234,25 @@ class KnownTieringBugsTest {
         try (var t = TieredTopic.on(2)) {
             t.cluster.allowDataLoss().allowDeleteRecords(NAME);
             t.produce(5).cluster.node(2).stop();
+            Map<String, byte[]> earlier = t.backUp(t.url(""));
             t.produce(30);
             assertTrue(t.cluster.call(RecordCalls.deleteBefore(PARTITION, 35)).isOk());
-            t.leader().stop();
-            t.fail(StoreFault.OUTAGE);
-            t.cluster.node(2).start().awaitServing();
-            assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
+            electUncleanlyBeside(t, earlier);
             t.acknowledged.clear();
             t.produce(40).store.clearFaults();
             t.awaitUploaded(40).expectReadsFrom(5);
         }
+    }
+
+    /** Elects broker 2 while it sees earlier objects. Then the later ones return, and an outage begins. */
+    private static void electUncleanlyBeside(TieredTopic t, Map<String, byte[]> earlier) {
+        t.leader().stop();
+        Map<String, byte[]> later = t.restore(t.url(""), earlier);
+        t.cluster.node(2).start().awaitServing();
+        assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
+        t.awaitLeading().runFor(1_000);
+        t.fail(StoreFault.OUTAGE);
+        t.restore(t.url(""), later);
     }
 
     @Test
@@ -252,8 +260,10 @@ class KnownTieringBugsTest {
         try (var t = TieredTopic.on(2)) {
             t.cluster.allowDataLoss();
             t.produce(5).cluster.node(2).stop();
-            int lostEpoch = t.produce(30).manifest().leaderEpoch();
-            t.leader().stop();
+            int lostEpoch = t.manifest().leaderEpoch();
+            t.fail(StoreFault.OUTAGE);
+            t.produce(30).leader().stop();
+            t.store.clearFaults();
             t.cluster.node(2).start().awaitServing();
             assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
             t.produce(30).awaitLocalStart(30);

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -28,6 +32,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.StoreStatus;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;
@@ -43,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -83,6 +89,15 @@ final class TieredTopic implements AutoCloseable {
                 .config("remote.log.manager.task.retry.backoff.ms", "50")
                 .config("remote.log.manager.task.retry.backoff.max.ms", "500")
                 .config("log.segment.delete.delay.ms", "100").configs(pairs(settings)).start());
+    }
+
+    /** Starts a broker that tiers without a stamp until the faults are cleared, as an earlier release has done. */
+    static TieredTopic withoutStamp() {
+        TieredTopic t = cluster(1, "remote.log.storage.system.enable", "false");
+        t.fail(StoreFault.FULL).where(url -> url.contains(BucketLayout.STAMPS));
+        t.cluster.nodes().forEach(node -> node.config("remote.log.storage.system.enable", "true").restart());
+        t.cluster.awaitServing();
+        return t;
     }
 
     /** Starts so many brokers, and creates the topic on all of them. */
@@ -132,6 +147,16 @@ final class TieredTopic implements AutoCloseable {
         return cluster.leaderOf(NAME, 0);
     }
 
+    /** Whether the elected broker has compared its log with the uploads, and leads. */
+    boolean isLeading() {
+        return leader().metric("kafka.server:type=ReplicaManager,name=LeaderCount") > 0;
+    }
+
+    TieredTopic awaitLeading() {
+        cluster.awaitUntil("the elected broker leads", this::isLeading);
+        return this;
+    }
+
     long nowMs() {
         return cluster.node(1).machine().clock().epochMillis();
     }
@@ -158,6 +183,7 @@ final class TieredTopic implements AutoCloseable {
 
     /** The same for any topic with the same leader. */
     long produce(String topic, Batches batch) {
+        awaitLeading();
         UnsafeBuffer bytes = batch.records(1, VALUE_BYTES);
         var partition = ProduceRequest.PartitionProduceData.builder()
                 .records(Payload.of(new BufferSlice(bytes, 0, bytes.capacity()))).build();
@@ -243,6 +269,7 @@ final class TieredTopic implements AutoCloseable {
     }
 
     ListOffsetsResponse.ListOffsetsPartitionResponse listOffset(long timestamp, int timeoutMs) {
+        awaitLeading();
         var partition = ListOffsetsRequest.ListOffsetsPartition.builder().timestamp(timestamp).build();
         var topic = ListOffsetsRequest.ListOffsetsTopic.builder().name(NAME).partitions(List.of(partition)).build();
         return leader().call(Api.LIST_OFFSETS, 11, ListOffsetsRequest.builder().replicaId(-1).timeoutMs(timeoutMs)
@@ -263,6 +290,13 @@ final class TieredTopic implements AutoCloseable {
         String directory = broker.server().directoryOf(PARTITION);
         return directory == null ? List.of()
                 : ReplicaLog.segments(broker.disk(), directory).stream().map(LogFileNames::offsetOf).toList();
+    }
+
+    /** The number of batches in the files that a broker has set aside. */
+    long setAsideBatches(SimulatedNode broker) {
+        String directory = broker.server().directoryOf(PARTITION);
+        return broker.disk().names(directory, false).stream().filter(LogFileNames::isStraySegment)
+                .mapToLong(name -> broker.disk().size(directory + "/" + name)).sum() / BATCH_BYTES;
     }
 
     /** Waits until the first segment file of each running replica begins at this offset. */
@@ -305,6 +339,48 @@ final class TieredTopic implements AutoCloseable {
         cluster.awaitUntil("only listed objects are left", () -> urls(".log").equals(manifest().segments().all()
                 .stream().map(segment -> url(segment.name() + ".log")).toList())
                 && urls(".index").size() == urls(".log").size(), () -> store.urls(url("")).toString());
+    }
+
+    /** Copies the objects below a prefix, by their URLs. */
+    Map<String, byte[]> backUp(String prefix) {
+        return store.urls(prefix).stream()
+                .collect(Collectors.toMap(url -> url, store::read, (a, b) -> a, TreeMap::new));
+    }
+
+    /** Replaces the objects below a prefix with a backup, and returns those that were there. */
+    Map<String, byte[]> restore(String prefix, Map<String, byte[]> backup) {
+        cluster.allowDamagedObjects(NAME);
+        Map<String, byte[]> replaced = backUp(prefix);
+        replaced.keySet().forEach(store::delete);
+        backup.forEach(store::write);
+        return replaced;
+    }
+
+    /** Copies the objects of a backup that the store lacks. */
+    void copyMissing(Map<String, byte[]> backup) {
+        backup.keySet().stream().filter(url -> store.read(url) == null)
+                .forEach(url -> store.write(url, backup.get(url)));
+    }
+
+    /** The store as {@code seedlog status} shows it for a broker. */
+    StoreStatus status(SimulatedNode broker) {
+        return cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(broker.address()))).value().store();
+    }
+
+    /** Waits until the leader reports a problem with these words. */
+    TieredTopic awaitProblem(String words) {
+        cluster.awaitUntil("a problem with '" + words + "'", () -> status(leader()).toString().contains(words),
+                () -> status(leader()).toString());
+        return this;
+    }
+
+    /** Does what {@code seedlog tier adopt} does. */
+    TieredTopic adopt() {
+        String code = awaitProblem("seedlog tier adopt").status(leader()).adoptionCode();
+        assertTrue(cluster.call(ConfigCalls.alter(ConfigResource.ALL_BROKERS,
+                Map.of("seedlog.remote.storage.adopt", code), SimpleCall.ANY)).isOk());
+        cluster.awaitUntil("the store is adopted", () -> health("StoreCheckFailing") == 0);
+        return this;
     }
 
     /** Makes all further requests to the store meet a fault. */

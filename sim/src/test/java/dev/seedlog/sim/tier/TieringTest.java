@@ -230,7 +230,8 @@ class TieringTest {
             for (int i = 0; i < 35; i++) {
                 t.produce(Batches.at(t.nowMs()).keyed());
             }
-            t.cluster.awaitUntil("the log is compacted", () -> t.localSegments(t.leader()).size() < 4);
+            t.cluster.awaitUntil("the log is compacted",
+                    () -> t.fetch(t.leader(), 0).records().sizeBytes() < 10 * BATCH_BYTES);
             t.runFor(2_000);
             TreeMap<Long, Long> kept = new TreeMap<>();
             for (long offset = 0; offset < 35; offset++) {

@@ -125,6 +125,27 @@ class TierCommandTest {
     }
 
     @Test
+    void recordsThatExistButAreNotServedAreNamed() throws IOException {
+        Files.copy(firstObject(".log"), partition(0).resolve("00000000000000000006-8-0-0-0123456789abcdef.log"));
+        assertHas("orders +0 +6-7 +file://\\S+ +the manifest ends at offset 4",
+                run("tier verify OLD --quick").fails(ExitStatus.VIOLATION, "are not served").out());
+    }
+
+    @Test
+    void aStoreThatDoesNotMatchIsShownAndAdopted() throws IOException {
+        Files.writeString(Files.createDirectories(stores.resolve("newer/stamps")).resolve("9-0123456789abcdef"), "");
+        try (ClusterDriver restored = tieringTo("newer")) {
+            restored.awaitUntil("the check fails", () -> CommandRun.of(restored, "status").out().contains("read-only"),
+                    () -> CommandRun.of(restored, "status").out());
+            assertHas("newer than this cluster's metadata", CommandRun.of(restored, "tier adopt").succeeds());
+            CommandRun.of(restored, "status").fails(ExitStatus.VIOLATION, "unhealthy");
+
+            CommandRun.of(restored, "tier adopt --execute").succeeds();
+            assertHas("/newer +ok +0", CommandRun.of(restored, "status").succeeds());
+        }
+    }
+
+    @Test
     void aRestoreShowsItsPlanAndThenContinuesAtTheSameOffsets() throws IOException {
         CommandRun plan = run("tier restore OLD orders -c retention.ms=1");
         assertHas("\n0 +0 +4 +2 .*replicas=0:1 is left out.*retention.ms=1 expires", plan.succeeds());

@@ -6,6 +6,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.tier.StoreViews;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ClusterCalls.BrokerDetails;
@@ -13,6 +14,7 @@ import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.client.admin.QuorumCalls;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.StoreStatus;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
 import java.time.Duration;
@@ -80,6 +82,7 @@ final class ClusterStatus {
 
         report.table("BROKERS", brokers(brokers, probes, details, partitions));
         report.table("REJECTED LOGINS", rejectedLogins(details));
+        addStore(details);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
         // This request is last: without an active controller, it blocks its connection.
         Object leader = addQuorum(session.start("describe the quorum", QuorumCalls.describe(), maxWait));
@@ -131,6 +134,14 @@ final class ClusterStatus {
             }
         });
         return table;
+    }
+
+    private void addStore(Map<Integer, Pending<BrokerDetails>> details) {
+        StoreViews views = new StoreViews();
+        details.forEach(
+                (id, call) -> views.add(id, call.error() == ErrorCode.NONE ? call.get().store() : StoreStatus.NONE));
+        views.addTo(report);
+        problems.addAll(views.problems());
     }
 
     /** Adds the voters, and returns the value that names their leader. */

@@ -16,9 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows the health of a cluster. */
-@Command(name = "status", description = {"Shows the brokers, the quorum and the unhealthy partitions.",
-    "A cluster is healthy if all brokers and controllers respond, and all replicas are in sync. Only the topics that"
-            + " the user may describe count."},
+@Command(name = "status", description = {"Shows the brokers, the quorum, the store and the unhealthy partitions.",
+    "A cluster is healthy if all brokers and controllers respond, all replicas are in sync, and tiering works."
+            + " Only the topics that the user may describe count."},
         footer = {"", "Exit status: 0 healthy, 1 unhealthy, 2 usage or configuration, 3 no response from the cluster,"
                 + " 5 rejected or failed, 130 interrupted."})
 @Examples({"seedlog status", "seedlog status --watch -b broker1:9092,broker2:9092"})

@@ -4,8 +4,8 @@ import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The commands for the object store of tiered storage. */
-@Command(name = "tier", description = "Describes, verifies and restores the topics in an object store.",
-        subcommands = {TierDescribe.class, TierVerify.class, TierRestore.class})
+@Command(name = "tier", description = "Describes, verifies, adopts and restores an object store.",
+        subcommands = {TierDescribe.class, TierVerify.class, TierAdopt.class, TierRestore.class})
 public final class TierCommand extends CommandGroup {
 
     TierCommand() {

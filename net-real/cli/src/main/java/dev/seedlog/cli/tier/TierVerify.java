@@ -6,6 +6,8 @@ import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.TerminalCommand;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +20,10 @@ import picocli.CommandLine.Parameters;
 /** Checks the objects of tiered topics. */
 @Command(name = "verify", description = {"Checks the objects of tiered topics against their checksums.",
     "The command needs no cluster, and writes nothing. The cluster may run meanwhile. Topics that are deleted or"
-            + " turned off are skipped."},
-        footer = {"", "Exit status: 0 success, 1 bad objects, 2 usage, 3 no response from the store, 5 failed, 130"
-                + " interrupted."})
+            + " turned off are skipped. It also lists records that exist but are not served. Only seedlog status"
+            + " knows whether the last uploads are missing."},
+        footer = {"", "Exit status: 0 success, 1 bad or unserved objects, 2 usage, 3 no response from the store, 5"
+                + " failed, 130 interrupted."})
 @Examples({"seedlog tier verify s3://archive/prod --quick", "seedlog tier verify /mnt/archive orders"})
 final class TierVerify extends TerminalCommand {
 
@@ -37,6 +40,7 @@ final class TierVerify extends TerminalCommand {
 
     private final Table topics = new Table("TOPIC", "ID", "SEGMENTS", "SIZE", "BAD OBJECTS");
     private final Table badObjects = new Table("TOPIC", "PARTITION", "UNREADABLE OFFSETS", "OBJECT", "PROBLEM");
+    private final Table unserved = new Table("TOPIC", "PARTITION", "OFFSETS", "OBJECT", "REASON");
 
     @Override
     protected void run() {
@@ -58,6 +62,9 @@ final class TierVerify extends TerminalCommand {
                     count + (count == 1 ? " object is" : " objects are")
                             + " missing or cannot be read; copy them back from a"
                             + " backup, or give up their records with seedlog topic trim");
+        } else if (!unserved.isEmpty()) {
+            throw new CommandFailure(CommandFailure.Kind.UNHEALTHY, "some records exist but are not served; copy the"
+                    + " missing objects back, or move these out of the store (kafka-dump-log reads them)");
         } else if (topics.isEmpty()) {
             print(report());
             warn("there is no tiered topic to check");
@@ -65,7 +72,7 @@ final class TierVerify extends TerminalCommand {
     }
 
     private Report report() {
-        return new Report().table("TOPICS", topics).table("BAD OBJECTS", badObjects);
+        return new Report().table("TOPICS", topics).table("BAD OBJECTS", badObjects).table("NOT SERVED", unserved);
     }
 
     /** Returns the number of bad objects. */
@@ -79,6 +86,7 @@ final class TierVerify extends TerminalCommand {
         int count = 0;
         for (StoredPartition partition : partitions) {
             segments.addAll(partition.segments().all());
+            addUnserved(topic, name, partition);
             for (PartitionCheck.Problem problem : new PartitionCheck(topic, partition, !isQuick).run()) {
                 count++;
                 badObjects.add(name, partition.number(),
@@ -88,5 +96,15 @@ final class TierVerify extends TerminalCommand {
         }
         topics.add(name, topic.id(), segments.size(), StoredPartition.size(segments), count);
         return count;
+    }
+
+    private void addUnserved(StoredTopic topic, String topicName, StoredPartition partition) {
+        List<ListedObject> listing = partition.list();
+        for (UnservedSegment each : topic.partition(partition.number()).manifest()
+                .map(manifest -> UnservedSegment.in(listing, manifest)).orElse(List.of())) {
+            unserved.add(topicName, partition.number(),
+                    new PartitionCheck.Range(each.name().baseOffset(), each.name().endOffset()).cell(),
+                    partition.objects().url() + "/" + each.name() + BucketLayout.LOG_SUFFIX, each.reason());
+        }
     }
 }

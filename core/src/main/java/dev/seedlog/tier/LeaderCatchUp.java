@@ -1,0 +1,220 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.event.TierEvent;
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.producer.ProducerEntry;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.log.segment.AbortedTransaction;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import dev.seedlog.tier.bucket.SegmentIndex;
+import dev.seedlog.tier.bucket.SegmentName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the log of an elected replica with the uploads, before it leads. A replica with a lost disk ends at offset
+ * 0 although the store has 60 records, and would give their offsets out again. So a log that is a prefix of the uploads
+ * is emptied, and continues at their end with their producers.
+ *
+ * <p>A replica that is known to have lost records waits for the store. One that has merely restarted waits only until a
+ * request fails, or for some seconds, because an outage must not stop its producers.
+ */
+final class LeaderCatchUp {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderCatchUp.class);
+    private static final long MAX_OPTIONAL_WAIT_NANOS = Nanos.ofSeconds(3);
+
+    /** The steps, in their order. */
+    private enum State {
+        /** The end of the uploads is not known yet. */
+        SEARCHING,
+        /** The log is to set its records aside, because no verification shows that the store has them. */
+        SETTING_ASIDE,
+        /** The log is to be emptied, and to start at the end of the uploads. */
+        RESTARTING,
+        /** The empty log is to get the producers. */
+        INSTALLING,
+        /** The producers are on their way to the disk. */
+        FLUSHING,
+        /** The replica may lead. */
+        DONE
+    }
+
+    final int leaderEpoch;
+
+    private final PartitionTier tier;
+    private final PartitionLog log;
+    private final TaskSteps steps;
+    private final Runnable onProgress;
+    private final DamagedReads damagedReads = new DamagedReads();
+    private final Map<SegmentName, RemoteSegments> described = new TreeMap<>();
+    private State state = State.SEARCHING;
+    private long uploadedEndOffset;
+    /** The index of the last upload, if the log continues directly after it. */
+    private @Nullable SegmentIndex last;
+
+    /**
+     * Sends nothing before {@link #start}.
+     *
+     * @param onProgress called when {@link #advance} can take its next step
+     */
+    LeaderCatchUp(PartitionTier tier, int leaderEpoch, Runnable onProgress) {
+        this.tier = tier;
+        this.log = tier.log;
+        this.leaderEpoch = leaderEpoch;
+        this.onProgress = onProgress;
+        this.steps = new TaskSteps(tier.context, "lead " + log.partition() + " before the end of its uploads is known");
+    }
+
+    void start(boolean mayHaveLostRecords) {
+        if (mayHaveLostRecords) {
+            search();
+            return;
+        }
+        steps.runIn(MAX_OPTIONAL_WAIT_NANOS, () -> continueWith(State.DONE));
+        tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(manifest -> {
+            if (!manifest.isVoid(tier.turnOffEpoch()) && manifest.segments().endOffset() >= minEndToContinue()) {
+                steps.cancelScheduled();
+                search();
+            } else {
+                continueWith(State.DONE);
+            }
+        }, error -> continueWith(State.DONE)));
+    }
+
+    /** A log that ends with the uploads may still lack their producers, or the markers of their transactions. */
+    private long minEndToContinue() {
+        boolean lacksState = log.tiers().lacksProducers() || !openTransactions().isEmpty();
+        return Math.max(1, log.logEndOffset() + (lacksState ? 0 : 1));
+    }
+
+    boolean isFailing() {
+        return state == State.SEARCHING && steps.isFailing();
+    }
+
+    void stop() {
+        steps.stop();
+    }
+
+    private void search() {
+        StoredManifest.read(tier.objects, steps, stored -> {
+            PartitionManifest valid = stored.valid(tier.turnOffEpoch());
+            new SegmentSearch(tier, steps, valid, described, found -> tier.context.check.confirm(steps, isPassed -> {
+                if (tier.context.check.hasAllUploads()) {
+                    onFound(valid, found);
+                } else {
+                    steps.retryQuietly(new StoreError(StoreError.Kind.REJECTED, tier.context.store.url(),
+                            tier.context.check.problem()), this::search);
+                }
+            })).start();
+        });
+    }
+
+    private void onFound(@Nullable PartitionManifest stored, SegmentSearch.Result found) {
+        RemoteSegments uploaded = found.chain().latest().startingAt(stored == null ? 0 : stored.deletedBelow());
+        int writerEpoch = Math.max(found.maxLeaderEpoch(), stored == null ? -1 : stored.leaderEpoch());
+        uploadedEndOffset = uploaded.endOffset();
+        if (uploadedEndOffset > log.logEndOffset() && writerEpoch >= leaderEpoch) {
+            // New records would get offsets and epochs that others already have.
+            steps.retryQuietly(tier.laterLeader(writerEpoch, leaderEpoch), this::search);
+        } else if (uploadedEndOffset < minEndToContinue() || !Lineage.precedes(log, uploaded, writerEpoch)) {
+            continueWith(State.DONE);
+        } else if (uploadedEndOffset == log.logEndOffset()) {
+            readLast(uploaded, log.tiers().lacksProducers() ? State.INSTALLING : State.DONE);
+        } else {
+            readLast(uploaded, isVerified(uploaded, found.listing()) ? State.RESTARTING : State.SETTING_ASIDE);
+        }
+    }
+
+    /** Whether the store has all local records in verified objects. */
+    private boolean isVerified(RemoteSegments uploaded, List<ListedObject> listing) {
+        List<RemoteSegment> needed = uploaded.between(log.logStartOffset(), log.logEndOffset());
+        return uploaded.startOffset() <= log.logStartOffset()
+                && Lineage.endsWith(log, log.logEndOffset(), uploaded.epochOf(log.logEndOffset() - 1))
+                && tier.objects.findBroken(needed, listing).isEmpty()
+                && tier.objects.findUnverified(needed, listing).isEmpty();
+    }
+
+    private void readLast(RemoteSegments uploaded, State next) {
+        RemoteSegment segment = uploaded.all().isEmpty() ? null : uploaded.all().get(uploaded.all().size() - 1);
+        if (segment == null || segment.isRestored() || segment.isCut()) {
+            continueWith(next);
+            return;
+        }
+        tier.objects.readIndex(segment, steps.then(index -> {
+            last = index;
+            continueWith(next);
+        }, error -> {
+            if (damagedReads.confirms(error)) {
+                continueWith(next);
+            } else {
+                steps.retry(error, () -> readLast(uploaded, next));
+            }
+        }));
+    }
+
+    private void continueWith(State next) {
+        if (uploadedEndOffset > log.logEndOffset() && next != State.DONE) {
+            log.probes().hit("tier.leader.continued");
+            log.probes().report(LOG,
+                    new TierEvent.ContinuedAfterUploads(log.partition(), log.logEndOffset(), uploadedEndOffset));
+        }
+        steps.stop();
+        state = next;
+        onProgress.run();
+    }
+
+    /**
+     * Takes the next step, and returns whether the replica may lead. Only this method changes the log, because only its
+     * caller knows that the replica is still elected. The caller returns each time that the log becomes appendable.
+     */
+    boolean advance() {
+        if (state == State.SETTING_ASIDE) {
+            state = State.RESTARTING;
+            log.truncateTo(log.logStartOffset());
+        }
+        if (state == State.RESTARTING && log.isAppendable()) {
+            state = State.INSTALLING;
+            tier.setReliesOnStore(true);
+            log.truncateFullyAndStartAt(uploadedEndOffset);
+        } else if (state == State.INSTALLING) {
+            state = State.FLUSHING;
+            log.tiers().installProducers(producers(), () -> state = State.DONE);
+        }
+        return state == State.DONE;
+    }
+
+    private ProducerSnapshot producers() {
+        return Optional.ofNullable(last)
+                .map(index -> new ProducerSnapshot(uploadedEndOffset, index.producers().toByteArray()))
+                .filter(ProducerSnapshot::isValid).orElse(ProducerSnapshot.of(uploadedEndOffset, List.of()));
+    }
+
+    /**
+     * Passes on the transactions whose markers were lost, each with whether it was committed. An upload ends below the
+     * last stable offset, so all transactions in it have ended, and its index lists the aborted ones.
+     */
+    void forEachLostMarker(BiConsumer<ProducerEntry, Boolean> action) {
+        if (last != null) {
+            List<AbortedTransaction> aborted = last.abortedBetween(uploadedEndOffset, uploadedEndOffset);
+            openTransactions().forEach(producer -> action.accept(producer,
+                    aborted.stream().noneMatch(each -> each.producerId() == producer.producerId())));
+        }
+    }
+
+    private List<ProducerEntry> openTransactions() {
+        return log.producers().entries().stream()
+                .filter(producer -> producer.transactionFirstOffset() != ProducerEntry.NO_TRANSACTION).toList();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.seedlog.tier;
+
+import dev.seedlog.env.store.PutCondition;
+import dev.seedlog.env.store.StoreDone;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.Chunk;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an uploaded segment back, one chunk at a time, and marks it as verified for all replicas. It takes the slot of
+ * an upload, which limits its memory.
+ */
+final class ObjectVerification {
+    private final PartitionTier tier;
+    private final RemoteSegment segment;
+    private final StoreDone<String> done;
+    private final TaskSteps steps;
+    private final DamagedReads damagedReads = new DamagedReads();
+    private final Runnable resume;
+    private @Nullable List<Chunk> chunks;
+    private int verifiedChunks;
+    private boolean hasSlot;
+
+    /**
+     * Prepares a verification. It repeats failed requests, and frees its slot in between.
+     *
+     * @param done fails only if an object is certainly damaged or missing
+     */
+    ObjectVerification(PartitionTier tier, RemoteSegment segment, StoreDone<String> done) {
+        this.tier = tier;
+        this.segment = segment;
+        this.done = done;
+        this.steps = new TaskSteps(tier.context, "verify an upload");
+        this.resume = () -> steps.run(this::start);
+    }
+
+    void start() {
+        hasSlot = tier.context.uploads.tryAcquire(resume);
+        if (hasSlot) {
+            advance();
+        }
+    }
+
+    boolean isFailing() {
+        return steps.isFailing();
+    }
+
+    void stop() {
+        steps.stop();
+        tier.context.uploads.cancel(resume);
+        releaseSlot();
+    }
+
+    private void advance() {
+        if (!tier.context.check.isPassed()) {
+            releaseSlot();
+            steps.retry(this::start);
+        } else if (chunks == null) {
+            tier.objects.readIndex(segment, steps.then(index -> {
+                chunks = index.chunks();
+                advance();
+            }, this::onFailed));
+        } else if (verifiedChunks < chunks.size()) {
+            tier.objects.readChunk(segment, chunks.get(verifiedChunks), steps.then(bytes -> {
+                steps.succeeded();
+                verifiedChunks++;
+                advance();
+            }, this::onFailed));
+        } else {
+            tier.objects.store().put(tier.objects.key(segment.name() + BucketLayout.VERIFIED_SUFFIX),
+                    BucketLayout.markerContent(), PutCondition.NONE, steps.then(version -> {
+                        tier.context.env.probes().hit("tier.object.verified");
+                        stop();
+                        done.onSuccess(version);
+                    }, this::onFailed));
+        }
+    }
+
+    private void onFailed(StoreError error) {
+        releaseSlot();
+        if (damagedReads.confirms(error)) {
+            done.onFailure(error);
+        } else if (error.kind() == StoreError.Kind.NOT_FOUND) {
+            // Retention may have deleted the segment.
+            steps.retry(this::start);
+        } else {
+            steps.retry(error, this::start);
+        }
+    }
+
+    private void releaseSlot() {
+        if (hasSlot) {
+            hasSlot = false;
+            tier.context.uploads.release();
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.seedlog.tier;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.env.store.StoreError;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.RemoteSegment;
+import dev.seedlog.tier.bucket.RemoteSegments;
+import dev.seedlog.tier.bucket.SegmentName;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a partition's segments by listing its objects, and reading the indexes of those that its manifest lacks. A
+ * leader does so if the manifest is missing, damaged or out of date. For a new partition that is one request.
+ */
+final class SegmentSearch {
+    private final PartitionTier tier;
+    private final TaskSteps steps;
+    private final @Nullable PartitionManifest stored;
+    private final Map<SegmentName, RemoteSegments> described;
+    private final DamagedReads damagedReads = new DamagedReads();
+    private final SegmentChain chain = new SegmentChain();
+    private final Deque<SegmentName> unread = new ArrayDeque<>();
+    private final Consumer<Result> done;
+    private List<ListedObject> listing = List.of();
+    private int maxLeaderEpoch = -1;
+    private boolean isRestored;
+
+    /**
+     * The result of a search. It ignores all that was uploaded before tiering was turned off.
+     *
+     * @param maxLeaderEpoch the latest epoch in which something was uploaded; -1 if the partition has no segments
+     * @param isRestored whether the first manifest of a restored partition was found
+     */
+    record Result(SegmentChain chain, List<ListedObject> listing, int maxLeaderEpoch, boolean isRestored) {
+        boolean isEmpty() {
+            return maxLeaderEpoch < 0 && !isRestored;
+        }
+    }
+
+    /**
+     * Prepares a search. It repeats failed requests until it is done, or its steps are stopped.
+     *
+     * @param stored the manifest, as far as it can be believed
+     * @param described the indexes that earlier searches have read; this one adds its own
+     */
+    SegmentSearch(PartitionTier tier, TaskSteps steps, @Nullable PartitionManifest stored,
+            Map<SegmentName, RemoteSegments> described, Consumer<Result> done) {
+        this.tier = tier;
+        this.steps = steps;
+        this.stored = stored;
+        this.described = described;
+        this.done = done;
+    }
+
+    void start() {
+        tier.objects.list(0, Long.MAX_VALUE, steps.thenOrRetry(this::onListed, this::start));
+    }
+
+    private void onListed(List<ListedObject> objects) {
+        listing = objects;
+        Set<SegmentName> known = new TreeSet<>();
+        if (stored != null) {
+            List<RemoteSegment> listed = stored.segments().all();
+            Set<RemoteSegment> broken = tier.objects.findBroken(listed, listing).keySet();
+            chain.add(stored.segments(), stored.deletedBelow(), segment -> !broken.contains(segment));
+            listed.stream().filter(segment -> !segment.isCut()).forEach(segment -> known.add(segment.name()));
+        }
+        Set<String> keys = new TreeSet<>();
+        listing.forEach(object -> keys.add(object.key()));
+        for (String key : keys) {
+            SegmentName name = SegmentName.ofKey(key);
+            if (name != null && key.endsWith(BucketLayout.LOG_SUFFIX) && name.leaderEpoch() >= tier.turnOffEpoch()) {
+                maxLeaderEpoch = Math.max(maxLeaderEpoch, name.leaderEpoch());
+                if (!known.contains(name) && keys.contains(tier.objects.key(name + BucketLayout.INDEX_SUFFIX))) {
+                    unread.add(name);
+                }
+            }
+        }
+        isRestored = keys.contains(tier.objects.key(BucketLayout.RESTORED)) && tier.turnOffEpoch() == 0;
+        if (isRestored) {
+            readRestored();
+        } else {
+            readNext();
+        }
+    }
+
+    private void readRestored() {
+        tier.objects.readManifest(BucketLayout.RESTORED, steps.thenOrRetry(manifest -> {
+            chain.add(manifest.segments());
+            readNext();
+        }, this::readRestored));
+    }
+
+    private void readNext() {
+        while (!unread.isEmpty() && described.containsKey(unread.getFirst())) {
+            add(requireNonNull(described.get(unread.removeFirst())));
+        }
+        if (unread.isEmpty()) {
+            done.accept(new Result(chain, listing, maxLeaderEpoch, isRestored));
+            return;
+        }
+        tier.objects.describe(unread.getFirst(), steps.then(found -> {
+            described.put(unread.getFirst(), found);
+            readNext();
+        }, error -> {
+            if (error.kind() == StoreError.Kind.NOT_FOUND) {
+                skip();
+            } else if (damagedReads.confirms(error)) {
+                steps.logFailure(error);
+                skip();
+            } else {
+                steps.retry(error, this::readNext);
+            }
+        }));
+    }
+
+    /** Earlier releases wrote any start into an index, also one that no deletion had caused. */
+    private void add(RemoteSegments ofIndex) {
+        boolean isDeletion = stored == null || ofIndex.startOffset() != stored.setAsideBelow();
+        chain.add(ofIndex, isDeletion ? ofIndex.startOffset() : 0, segment -> true);
+    }
+
+    private void skip() {
+        unread.removeFirst();
+        readNext();
+    }
+}

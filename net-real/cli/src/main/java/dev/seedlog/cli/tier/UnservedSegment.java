@@ -1,0 +1,29 @@
+package dev.seedlog.cli.tier;
+
+import dev.seedlog.env.store.ListedObject;
+import dev.seedlog.tier.DeletionReason;
+import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.PartitionManifest;
+import dev.seedlog.tier.bucket.SegmentName;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** An object with records that no deletion covers, and that the manifest of its partition does not list. */
+record UnservedSegment(SegmentName name, String reason) {
+    /**
+     * Finds such objects. An upload that continues the manifest is none: a leader lists it, or uploads it again.
+     *
+     * @param manifest a version that was read after the listing
+     */
+    static List<UnservedSegment> in(List<ListedObject> listing, PartitionManifest manifest) {
+        long endOffset = manifest.segments().endOffset();
+        return listing.stream().filter(object -> object.key().endsWith(BucketLayout.LOG_SUFFIX))
+                .flatMap(object -> Stream.ofNullable(SegmentName.ofKey(object.key())))
+                .filter(name -> !manifest.segments().lists(name) && DeletionReason.of(name, manifest, 0) == null)
+                .filter(name -> name.endOffset() <= endOffset || name.baseOffset() > endOffset)
+                .map(name -> new UnservedSegment(name, manifest.setsAside(name) ? "later objects are missing"
+                        : name.baseOffset() > endOffset ? "the manifest ends at offset " + endOffset
+                                : "the log has other records there"))
+                .toList();
+    }
+}

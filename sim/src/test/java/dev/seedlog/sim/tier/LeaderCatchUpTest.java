@@ -1,0 +1,86 @@
+package dev.seedlog.sim.tier;
+
+import static dev.seedlog.sim.tier.TieredTopic.PARTITION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.log.Batches;
+import dev.seedlog.log.EpochEnd;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.simworld.StoreFault;
+import dev.seedlog.wire.message.FetchResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Elected replicas whose logs end before the uploads. */
+class LeaderCatchUpTest {
+    @Test
+    void anOnlyReplicaWithALostDiskWaitsForTheStoreAndKnowsItsProducers() {
+        try (var t = TieredTopic.on(1)) {
+            Batches retried = Batches.at(t.nowMs()).producer(7, 0, 0);
+            t.produce(3).produce(retried);
+            t.produce(31).awaitLocalStart(30).fail(StoreFault.OUTAGE);
+            t.leader().loseDisk().format().start().awaitServing();
+            t.acknowledged.tailMap(30L).clear();
+            t.awaitProblem("does not lead").runFor(10_000);
+            assertFalse(t.isLeading());
+
+            t.store.clearFaults();
+            assertEquals(3, t.produce(retried));
+            assertEquals(30, t.produce(Batches.at(t.nowMs())));
+            t.produce(10).awaitLocalStart(40).expectReadsFrom(0);
+            assertEquals(new EpochEnd(0, 30), t.cluster.call(RecordCalls.epochEnd(PARTITION, 0)).value());
+        }
+    }
+
+    @Test
+    void transactionsWhoseMarkersWereLostEndAsTheyHad() {
+        try (var t = TieredTopic.cluster(1, "transaction.partition.verification.enable", "false").create()) {
+            t.produce(8).produce(Batches.at(t.nowMs()).producer(7, 0, 0).transactional());
+            t.produce(Batches.at(t.nowMs()).producer(8, 0, 0).transactional());
+            t.endTransaction(7, true);
+            t.endTransaction(8, false);
+            t.awaitLocalStart(10).leader().loseDisk().format().start().awaitServing();
+
+            assertEquals(12, t.produce(Batches.at(t.nowMs())));
+            assertEquals(13, t.fetch(t.leader(), 10).lastStableOffset());
+            assertEquals(List.of(8L), t.fetch(t.leader(), 10).abortedTransactions().stream()
+                    .map(FetchResponse.AbortedTransaction::producerId).toList());
+        }
+    }
+
+    @Test
+    void anUncleanLeaderLosesOnlyTheRecordsAfterTheLastUpload() {
+        try (var t = TieredTopic.on(2)) {
+            t.cluster.allowDataLoss();
+            t.produce(15).awaitLocalStart(10).cluster.node(2).stop();
+            t.produce(40).awaitLocalStart(50).leader().stop();
+            t.cluster.node(2).start().awaitServing();
+            assertTrue(t.cluster.call(PlacementCalls.electUnclean(PARTITION)).isOk());
+            t.acknowledged.tailMap(50L).clear();
+
+            assertEquals(50, t.produce(Batches.at(t.nowMs())));
+            t.expectReadsFrom(0);
+            assertEquals(0, t.setAsideBatches(t.leader()));
+        }
+    }
+
+    @Test
+    void aBackupThatPassesForAKillKeepsItsUnverifiedRecordsAside() {
+        try (var t = TieredTopic.on(1, "local.retention.bytes", "-2")) {
+            t.cluster.allowDataLoss();
+            Runnable restore = t.produce(5).leader().disk().backUp(t.leader().logDirs().get(0));
+            SimulatedNode broker = t.produce(30).awaitUploaded(30).leader().kill();
+            restore.run();
+            broker.start().awaitServing();
+            t.acknowledged.tailMap(30L).clear();
+
+            assertEquals(30, t.produce(Batches.at(t.nowMs())));
+            t.expectReadsFrom(0);
+            assertEquals(5, t.setAsideBatches(broker));
+        }
+    }
+}
