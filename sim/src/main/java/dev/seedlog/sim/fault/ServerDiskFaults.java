@@ -63,8 +63,8 @@ final class ServerDiskFaults {
 
     FaultOutcome fill(long nanos, RandomSource random) {
         int free = random.nextInt(1 + random.nextInt(MAX_FREE_BYTES));
-        // Above the reserve, the node's own records fill the disk.
-        long reserve = random.nextInt(2) == 0 ? ReserveWatch.reserveBytesOf(server) : 0;
+        // The node's own writes then reach the end of the disk, the middle of the reserve, or the reserve.
+        long reserve = ReserveWatch.reserveBytesOf(server) * random.nextInt(3) / 2;
         return begin(FaultKind.FULL_DISK, nanos, random, () -> disk().fillUpTo(reserve + free));
     }
 
