@@ -7,7 +7,6 @@ import dev.seedlog.replica.served.ShortageField;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
