@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an uploaded segment back, one chunk at a time, and marks it as verified for all replicas. It takes the slot of
- * an upload, which limits its memory.
+ * Reads an uploaded segment back, and marks it as verified for all replicas. It takes the slot of an upload, and reads
+ * as many chunks at a time as a part has. So it keeps up with the uploads, and needs no more memory.
  */
 final class ObjectVerification {
     private final PartitionTier tier;
@@ -22,6 +22,8 @@ final class ObjectVerification {
     private final Runnable resume;
     private @Nullable List<Chunk> chunks;
     private int verifiedChunks;
+    private int pendingReads;
+    private @Nullable StoreError readError;
     private boolean hasSlot;
 
     /**
@@ -64,11 +66,9 @@ final class ObjectVerification {
                 advance();
             }, this::onFailed));
         } else if (verifiedChunks < chunks.size()) {
-            tier.objects.readChunk(segment, chunks.get(verifiedChunks), steps.then(bytes -> {
-                steps.succeeded();
-                verifiedChunks++;
-                advance();
-            }, this::onFailed));
+            // Only repeated reads of one chunk show whether it is damaged.
+            int count = steps.isFailing() ? 1 : TierSettings.CHUNKS_IN_PART;
+            read(chunks.subList(verifiedChunks, Math.min(chunks.size(), verifiedChunks + count)));
         } else {
             tier.objects.store().put(tier.objects.key(segment.name() + BucketLayout.VERIFIED_SUFFIX),
                     BucketLayout.markerContent(), PutCondition.NONE, steps.then(version -> {
@@ -76,6 +76,27 @@ final class ObjectVerification {
                         stop();
                         done.onSuccess(version);
                     }, this::onFailed));
+        }
+    }
+
+    private void read(List<Chunk> next) {
+        pendingReads = next.size();
+        readError = null;
+        next.forEach(chunk -> tier.objects.readChunk(segment, chunk, steps.then(bytes -> onRead(next), error -> {
+            readError = error;
+            onRead(next);
+        })));
+    }
+
+    private void onRead(List<Chunk> all) {
+        if (--pendingReads > 0) {
+            return;
+        } else if (readError != null) {
+            onFailed(readError);
+        } else {
+            steps.succeeded();
+            verifiedChunks += all.size();
+            advance();
         }
     }
 

@@ -19,8 +19,9 @@ import dev.seedlog.env.store.ObjectStore;
  */
 record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNanos, long maxBackoffNanos,
         int chunkBytes, int fetchMaxWaitMs, boolean skipsAllUploaded, String adoptionCode) {
+    static final int CHUNKS_IN_PART = 4;
+
     private static final long MAX_STAMP_INTERVAL_NANOS = Nanos.ofSeconds(60);
-    private static final int CHUNKS_IN_PART = 4;
 
     static TierSettings of(Config config) {
         return new TierSettings(Nanos.ofMillis(config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_TASK_INTERVAL_MS)),
