@@ -160,6 +160,8 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
             settings = plan.group().with(protocols.get(changes.nextInt(protocols.size())));
             hasJoined = false;
             ownedKeys.clear();
+            // A member that crashed while it revoked still owns these partitions, so its commit would be valid.
+            staleOffsets.clear();
             member = new GroupConsumer(env(), cluster(), settings, this, plan.settings(), reader, this);
             subscriber = new Subscriber(env(), workload(), plan, settings, member, changes);
             start(death, plan.meanLifeNanos());
