@@ -24,7 +24,7 @@ public record StoreStatus(String url, String problem, String adoptionCode, int f
 
     /** The next one after {@link RejectedLoginsField}. */
     private static final int TAG = 10_002;
-    private static final int MAX_PARTITIONS = 10;
+    private static final int MAX_PARTITIONS = 3;
     private static final int FIXED_LINES = 4;
 
     /** Keeps only the first problems of partitions. */
