@@ -47,7 +47,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} damaged replicas that no other replica has repaired"
-          description: "The node's log names the offsets after 'cannot read'. See 'A damaged disk' in specs/guides/repair.md."
+          description: "The node's log names the offsets after 'cannot read', or a log older than its assignment. See 'A damaged disk' in specs/guides/repair.md."
       - alert: SeedlogIsrChanges
         expr: sum by (instance) (rate(kafka_server_replicamanager_isrshrinks_total[5m])) > 0.1
         for: 10m

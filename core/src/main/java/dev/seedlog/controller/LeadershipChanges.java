@@ -210,8 +210,7 @@ final class LeadershipChanges {
         boolean online = requireNonNull(image.cluster().broker(broker)).hasOnlineDirectory(directory);
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
         PartitionChangeBuilder changer = new PartitionChangeBuilder(partition, rules,
-                id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()),
-                id -> NewPartitions.directory(image, id));
+                id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()));
         changer.election(election(topic, partition)).directory(broker, directory)
                 .isr(online ? partition.isr() : without(partition.isr(), broker));
         return changer.uncleanShutdown(directory.equals(DirectoryIds.INCOMPLETE) ? List.of(broker) : List.of())
@@ -240,8 +239,7 @@ final class LeadershipChanges {
 
     /** Starts a change of a partition. Leaders must be active brokers whose directory is online. */
     PartitionChangeBuilder changer(TopicImage topic, PartitionImage partition, IntPredicate active) {
-        return new PartitionChangeBuilder(partition, rules, inOnlineDirectory(partition, active), minIsr(topic.name()),
-                id -> NewPartitions.directory(image, id));
+        return new PartitionChangeBuilder(partition, rules, inOnlineDirectory(partition, active), minIsr(topic.name()));
     }
 
     /** The active brokers whose replica of this partition is in an online directory. */

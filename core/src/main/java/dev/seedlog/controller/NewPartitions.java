@@ -44,7 +44,7 @@ final class NewPartitions {
     }
 
     /** The directory of a new replica on a broker. */
-    static Uuid directory(MetadataImage image, int brokerId) {
+    private static Uuid directory(MetadataImage image, int brokerId) {
         BrokerImage broker = image.cluster().broker(brokerId);
         if (!image.metadataVersion().hasDirectories() || broker == null) {
             return DirectoryIds.MIGRATING;

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,6 @@ final class PartitionChangeBuilder {
     private final Rules rules;
     private final IntPredicate mayLead;
     private final int minIsr;
-    private final IntFunction<Uuid> newDirectories;
     private Election election = Election.ONLINE;
     private List<Integer> uncleanShutdown = List.of();
     private IntPredicate incompleteMayLead = broker -> false;
@@ -63,11 +61,8 @@ final class PartitionChangeBuilder {
      *
      * @param mayLead whether a broker is active and the replica's directory is online
      * @param minIsr {@code min.insync.replicas} of the topic
-     * @param newDirectories the directory of a new replica, by broker
      */
-    PartitionChangeBuilder(PartitionImage partition, Rules rules, IntPredicate mayLead, int minIsr,
-            IntFunction<Uuid> newDirectories) {
-        this.newDirectories = newDirectories;
+    PartitionChangeBuilder(PartitionImage partition, Rules rules, IntPredicate mayLead, int minIsr) {
         this.partition = partition;
         this.rules = rules;
         this.mayLead = mayLead;
@@ -325,7 +320,8 @@ final class PartitionChangeBuilder {
         List<Uuid> directories = new ArrayList<>(replicas.size());
         for (int replica : replicas) {
             Uuid directory = replica == movedReplica ? movedTo : partition.assignment().directory(replica);
-            directories.add(directory == null ? newDirectories.apply(replica) : directory);
+            // An added replica has no directory yet. Its broker thereby knows that an existing log is outdated.
+            directories.add(directory == null ? DirectoryIds.UNASSIGNED : directory);
         }
         return directories;
     }

@@ -48,6 +48,7 @@ public final class DamagedRanges {
     private long lastSuspectedNanos;
     private boolean overwriting;
     private boolean endMissing;
+    private boolean outdated;
     private Runnable onSuspected = () -> {};
     private Runnable onChanged = () -> {};
 
@@ -167,6 +168,22 @@ public final class DamagedRanges {
         }
     }
 
+    /** Whether all records must be fetched again. This ends when the log is empty. */
+    public boolean isOutdated() {
+        return outdated;
+    }
+
+    /**
+     * Sets whether the log has outlived its assignment, so that it may have missed tombstones and markers which have
+     * expired since. One range then covers all records. It has no marker, because the metadata has the evidence.
+     */
+    public void setOutdated(boolean isOutdated) {
+        if (outdated != isOutdated) {
+            outdated = isOutdated;
+            refresh();
+        }
+    }
+
     void add(Segment segment, DamagedRange range) {
         context.probes().report(LOGGER,
                 new RepairEvent.FoundDamage(partition, range.toString(), segment.file().path()));
@@ -253,6 +270,11 @@ public final class DamagedRanges {
         List<DamagedRange> now = new ArrayList<>(0);
         List<DamageMarker> wanted = new ArrayList<>(0);
         firstUndecidedOffset = Long.MAX_VALUE;
+        outdated &= log.logStartOffset() < log.logEndOffset();
+        if (outdated) {
+            now.add(new DamagedRange(log.logStartOffset(), log.logEndOffset(), 0, 0,
+                    "the log is of an earlier assignment"));
+        }
         for (Segment segment : segments.all()) {
             for (DamagedRange range : segment.damage().ranges()) {
                 if (range.endOffset() > log.logStartOffset()) {

@@ -40,7 +40,7 @@ public final class RangeRepair {
 
     private RangeRepair(LogState log, DamagedRange range) {
         this.log = log;
-        this.segment = requireNonNull(log.damage.segmentOf(range));
+        this.segment = log.damage.isOutdated() ? log.segments.first() : requireNonNull(log.damage.segmentOf(range));
         this.range = range;
     }
 

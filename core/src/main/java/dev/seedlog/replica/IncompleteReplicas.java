@@ -17,6 +17,10 @@ import org.slf4j.LoggerFactory;
  * reports the real directory, and the replica catches up. If no replica has all records, each reports its log end, and
  * the controller elects the most recent log.
  *
+ * <p>A replica that a reassignment adds is {@link DirectoryIds#UNASSIGNED} until its broker reports a directory. Records
+ * that it has at that time are of an earlier assignment, and are repaired like damage. The report waits until they are
+ * set aside durably. If the controller elects the replica before, it keeps them.
+ *
  * <p>The only replica of a partition is never reported, because there is no better one.
  */
 final class IncompleteReplicas {
@@ -50,9 +54,33 @@ final class IncompleteReplicas {
         return false;
     }
 
+    /** A replica has got its log, or another directory in the metadata. Marks a log of an earlier assignment. */
+    void onAssigned(Replica replica) {
+        PartitionLog log = replica.requireLog();
+        if (isUnassigned(replica) && replica.metadata().replicas().size() > 1
+                && !replica.metadata().mayBeElected(brokerId) && log.logStartOffset() < log.logEndOffset()) {
+            probes.report(LOG, new ReplicaEvent.FoundOutdatedLog(replica.name(), log.extent()));
+            log.damage().setOutdated(true);
+        }
+    }
+
+    /** A truncation is durable. It may have removed outdated records. */
+    void onAppendable(Replica replica) {
+        if (isUnassigned(replica) && !replica.requireLog().damage().isEndMissing()) {
+            reportDirectory(replica);
+        }
+    }
+
+    private static boolean isUnassigned(Replica replica) {
+        return replica.assignedDirectory().equals(DirectoryIds.UNASSIGNED);
+    }
+
     /** Tells the controller what it does not know of a replica with a log. Returns whether it may lead or follow. */
     boolean update(Replica replica, PartitionImage partition) {
         PartitionLog log = replica.requireLog();
+        if (partition.mayBeElected(brokerId)) {
+            log.damage().setOutdated(false);
+        }
         if (log.damage().isEndMissing() && mustReport(partition)) {
             report(replica, "its log lacks records that it had");
             return false;
@@ -65,12 +93,20 @@ final class IncompleteReplicas {
             reports.stopLogEnd(replica.id());
         }
         boolean isIncomplete = partition.isIncomplete(brokerId);
-        // An offline directory is reported too. Otherwise the controller could elect a replica without a usable log.
-        Uuid directory = moves.directoryOf(replica);
-        if (!directory.equals(replica.assignedDirectory()) && (!isIncomplete || partition.hasLeader())) {
-            reports.assign(replica.id(), directory);
+        if (!isIncomplete || partition.hasLeader()) {
+            reportDirectory(replica);
         }
         return !isIncomplete;
+    }
+
+    private void reportDirectory(Replica replica) {
+        PartitionLog log = replica.requireLog();
+        boolean mayHaveOutdatedFiles = isUnassigned(replica) && (log.damage().isOutdated() || !log.isAppendable());
+        // An offline directory is reported too. Otherwise the controller could elect a replica without a usable log.
+        Uuid directory = moves.directoryOf(replica);
+        if (!directory.equals(replica.assignedDirectory()) && (!mayHaveOutdatedFiles || !log.isOnline())) {
+            reports.assign(replica.id(), directory);
+        }
     }
 
     private boolean mustReport(PartitionImage partition) {

@@ -53,6 +53,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final List<Replica> waking = new ArrayList<>();
     private final Replication replication;
     private final DirectoryMoves moves;
+    private final IncompleteReplicas incomplete;
     private final ReplicaRoles roles;
     private final ReplicaLogOpener opener;
     private ClusterImage cluster = ClusterImage.EMPTY;
@@ -75,7 +76,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         this.appender = appender;
         this.isrChanges = new IsrMeters(clock);
         this.replication = replication;
-        IncompleteReplicas incomplete =
+        this.incomplete =
                 new IncompleteReplicas(brokerId, replication.directories(), moves, directories.probes());
         LeaderContext context = new LeaderContext(brokerId, clock, appender, isrChanges, this, replication.lagNanos(),
                 replication.proposals(), replication.sending(), this::markChanged);
@@ -323,6 +324,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         replication.following().onAppendable(log);
         Replica replica = byLog.get(log);
         if (replica != null) {
+            incomplete.onAppendable(replica);
             roles.onAppendable(replica);
         }
     }
@@ -380,7 +382,12 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             found.put(partitionId, replica);
         }
         replica.metadata(partition);
+        Uuid formerDirectory = replica.assignedDirectory();
         replica.assignedTo(partition.directoryOf(brokerId));
+        if (replica.log() != null && !formerDirectory.equals(replica.assignedDirectory())) {
+            // A snapshot can hide from a running broker that its replica was removed and added again.
+            incomplete.onAssigned(replica);
+        }
         appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId),
                 partition.assignment().adding().containsInt(brokerId));
         openAndUpdate(replica);
@@ -405,6 +412,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         if (restoredOffset > 0 && log.logEndOffset() == 0) {
             log.truncateFullyAndStartAt(restoredOffset);
         }
+        incomplete.onAssigned(replica);
         if (!log.damage().isEmpty()) {
             repairs.onDamageChanged(replica);
         }

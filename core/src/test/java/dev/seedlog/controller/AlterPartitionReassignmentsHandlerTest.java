@@ -43,7 +43,7 @@ class AlterPartitionReassignmentsHandlerTest {
         assertEquals(IntList.of(3, 4), partition().assignment().adding());
         assertEquals(IntList.of(0, 1, 2), partition().assignment().removing());
         assertEquals(0, partition().leader());
-        assertEquals(ControllerFixture.directory(3), partition().assignment().directory(3));
+        assertEquals(DirectoryIds.UNASSIGNED, partition().assignment().directory(3));
 
         alterIsr(0, 1, 2, 3);
         assertEquals(IntList.of(3, 4, 0, 1, 2), partition().replicas(), "a new replica is not in the ISR yet");

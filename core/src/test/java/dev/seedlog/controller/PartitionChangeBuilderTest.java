@@ -323,7 +323,7 @@ class PartitionChangeBuilderTest {
     }
 
     private PartitionChangeBuilder changer() {
-        return new PartitionChangeBuilder(partition, rules, live::contains, minIsr, id -> new Uuid(500, id));
+        return new PartitionChangeBuilder(partition, rules, live::contains, minIsr);
     }
 
     private PartitionChangeRecord changed(PartitionChangeBuilder changer) {

@@ -67,6 +67,16 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
+    /** A new replica has the log of an earlier assignment. */
+    record FoundOutdatedLog(TopicPartition partition, LogExtent log) implements ReplicaEvent, WithExtent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: the log from {} to {} is older than this broker's assignment. It is set aside and"
+                    + " fetched again when a leader can send these records", partition, log.startOffset(),
+                    log.endOffset());
+        }
+    }
+
     /** A follower has not appended its leader's records. */
     record RejectedFetch(TopicPartition partition, int epoch, String reason) implements ReplicaEvent {
         @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.node.GiveUpProgram;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
@@ -341,5 +342,49 @@ class DamagedCompactedLogsTest {
 
         assertTrue(giveUp(cluster.node(3).stop(), true).contains("The last batch of the log is damaged"));
         assertFalse(replica(3).isWhole());
+    }
+
+    /** Broker 3 is taken out of the partition, misses a tombstone, and is assigned again. */
+    private void reassignAroundATombstone() {
+        TopicPartition prices = new TopicPartition("prices", 0);
+        cluster.awaitIsr("prices", 0, List.of(1, 2));
+        cluster.call(PlacementCalls.reassign(prices, List.of(1, 2)));
+        cluster.runFor(Duration.ofSeconds(1));
+        delete(keyOf(1));
+        for (int endOffset : List.of(20, 30, 40)) {
+            fillTo(endOffset);
+            letCleanersRun();
+        }
+        assertFalse(replica(1).offsets().contains(10L), "the tombstone has expired");
+        cluster.call(PlacementCalls.reassign(prices, ALL));
+    }
+
+    @Test
+    void aLogThatHasOutlivedItsAssignmentIsFetchedAgain() {
+        start("compact", ALL);
+        fillTo(10);
+        cluster.node(3).stop();
+        reassignAroundATombstone();
+        cluster.node(3).restart();
+        assertHealed();
+    }
+
+    @Test
+    void aLogThatHasOutlivedItsAssignmentStaysUntilAWholeReplicaLeads() {
+        start("compact", ALL);
+        fillTo(10);
+        cluster.node(3).stop();
+        reassignAroundATombstone();
+        cluster.node(2).stop();
+        replica(1).flip(3, IN_RECORD);
+        cluster.node(3).restart();
+        letCleanersRun();
+        cluster.node(1).stop();
+        cluster.node(3).kill().restart();
+        letCleanersRun();
+        assertEquals(10, replica(3).offsets().size());
+        cluster.node(2).restart();
+        cluster.node(1).restart();
+        assertHealed();
     }
 }
