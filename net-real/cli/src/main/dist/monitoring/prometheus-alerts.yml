@@ -60,6 +60,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot use {{ $labels.logDirectory }}"
+          description: "A write or a flush has failed, or reads keep failing. See 'A lost disk' in specs/guides/repair.md."
       - alert: SeedlogCommittedRecordsSetAside
         expr: >
           kafka_server_replicamanager_setasidecommittedrecords > 0 unless

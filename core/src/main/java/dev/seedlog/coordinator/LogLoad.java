@@ -9,6 +9,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.file.BadSectors;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.machine.ProducerIdAndEpoch;
@@ -143,7 +144,7 @@ final class LogLoad<T> {
     private void read(FileRegion region) {
         int sizeBytes = region.sizeBytes();
         buffer.bytes().checkLimit(sizeBytes);
-        int read = region.read(0, buffer.bytes(), 0, sizeBytes);
+        int read = BadSectors.readAll(region, buffer.bytes(), 0);
         if (read < sizeBytes) {
             throw new BadBatchException(BatchError.INVALID, "the file was truncated meanwhile");
         }

@@ -45,6 +45,12 @@ public interface DiskFile {
     /** Loads a region into the page cache on another thread. The result arrives in a later turn. */
     void prefetch(FileRegion region, DiskDone done);
 
+    /**
+    * Whether a region could not be read, prefetched or sent because of the disk, since the last call. A failed
+    * transfer only closes its connection, which may belong to another shard.
+    */
+    boolean takeRegionFailure();
+
     /** Closes the file when all its regions are released. This does not flush. */
     void close();
 }

@@ -4,6 +4,7 @@ import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.log.LogReader.Purpose;
 import dev.seedlog.log.config.TieringConfig;
+import dev.seedlog.log.file.BadSectors;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.producer.ProducerSnapshot;
@@ -185,7 +186,7 @@ public final class LocalTier {
         LogState state = log.state();
         Segment segment = state.segments.get(state.segments.floor(offset));
         state.search(() -> {
-            cursor.wrap(target, targetOffset, region.read(0, target, targetOffset, region.sizeBytes()));
+            cursor.wrap(target, targetOffset, BadSectors.readAll(region, target, targetOffset));
             long nextOffset = -1;
             while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().isCrcValid()) {
                 RecordBatch batch = cursor.batch();

@@ -143,7 +143,10 @@ final class LogReader {
             number++;
         }
         Segment segment = log.segments.get(first);
-        checkIndexes(segment);
+        checkEarlierReads(segment);
+        if (number != first && number < log.segments.size()) {
+            checkEarlierReads(log.segments.get(number));
+        }
         long found = number == log.segments.size() ? log.offsets.end() : log.context.scan().batch().baseOffset();
         if (log.isLoss(offset, found)) {
             log.damage.checkReadable(offset, found);
@@ -152,8 +155,9 @@ final class LogReader {
         return number;
     }
 
-    private void checkIndexes(Segment segment) {
-        if (segment.takeWrongEntry()) {
+    /** Suspects a segment after a wrong index entry, or when a client retries after a failed transfer. */
+    private void checkEarlierReads(Segment segment) {
+        if (segment.takeWrongEntry() || segment.file().takeRegionFailure()) {
             log.damage.suspect(segment);
         }
     }
@@ -187,7 +191,7 @@ final class LogReader {
             long endOffset = log.segments.endOffset(number, log.offsets.end());
             if (endOffset > fromOffset && segment.maxTimestampMs() >= timestampMs) {
                 boolean found = segment.locateTimestamp(timestampMs, fromOffset);
-                checkIndexes(segment);
+                checkEarlierReads(segment);
                 // A damaged batch in this segment or just before it may be the first one with the timestamp.
                 checkNothingSkipped(Math.max(fromOffset, segment.baseOffset() - 1),
                         found ? number : log.segments.size(), endOffset);

@@ -138,9 +138,8 @@ final class PageCacheTracker {
             return;
         }
         if (failure != null) {
-            ranges.remove(range);
-            log.context.health().fail("reading " + log.directory, failure);
-            return;
+            // The verification decides whether sectors are bad or the disk has failed.
+            log.damage.suspect(range.segment);
         }
         range.arrived = true;
         range.untilNanos = log.context.clock().nanoTime() + WARM_NANOS;

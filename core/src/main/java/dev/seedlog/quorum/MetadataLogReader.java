@@ -2,6 +2,7 @@ package dev.seedlog.quorum;
 
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.file.BadSectors;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.record.BatchCursor;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -69,7 +70,7 @@ final class MetadataLogReader {
             if (length > window.capacity()) {
                 window = new UnsafeBuffer(new byte[Math.max(length, 2 * window.capacity())]);
             }
-            read.region().read(0, window, 0, length);
+            BadSectors.readAll(read.region(), window, 0);
         } finally {
             read.region().release();
         }

@@ -8,6 +8,7 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.log.file.BadSectors;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataRecordCodec;
@@ -210,8 +211,8 @@ final class SnapshotReader {
         return new UnsafeBuffer(new byte[(int) batchBytes]);
     }
 
-    private static void readFully(DiskFile file, long position, UnsafeBuffer into, int length) {
-        int read = file.read(position, into, 0, length);
+    private void readFully(DiskFile file, long position, UnsafeBuffer into, int length) {
+        int read = new BadSectors().read(disk, file, position, into, 0, length);
         if (read != length) {
             throw new DiskException(DiskException.Kind.IO_ERROR, file.path(), "read " + read + " of " + length
                     + " bytes", null);

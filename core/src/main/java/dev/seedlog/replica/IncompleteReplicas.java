@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
  * reports the real directory, and the replica catches up. If no replica has all records, each reports its log end, and
  * the controller elects the most recent log.
  *
- * <p>A replica that a reassignment adds is {@link DirectoryIds#UNASSIGNED} until its broker reports a directory. Records
- * that it has at that time are of an earlier assignment, and are repaired like damage. The report waits until they are
- * set aside durably. If the controller elects the replica before, it keeps them.
+ * <p>A replica that a reassignment adds is {@link DirectoryIds#UNASSIGNED} until its broker reports a directory.
+ * Records that it has at that time are of an earlier assignment, and are repaired like damage. The report waits until
+ * they are set aside durably. If the controller elects the replica before, it keeps them.
  *
  * <p>The only replica of a partition is never reported, because there is no better one.
  */

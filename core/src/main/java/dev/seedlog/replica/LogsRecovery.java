@@ -92,6 +92,7 @@ public final class LogsRecovery {
             running++;
             job.recovery = job.directory.recover(job.partition, configs.log(job.partition.topic()), listener,
                     () -> resume(job));
+            job.recovery.setReplicated(configs.isReplicated(job.partition));
             runnable.add(job);
         }
         for (int steps = 0; steps < STEPS_PER_TURN && !runnable.isEmpty(); steps++) {

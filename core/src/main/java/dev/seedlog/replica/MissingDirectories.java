@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * one. An empty log would give the offsets of the absent records out again, and displace them when the disk returns.
  *
  * <p>So a replica gets an empty log only if another replica still has its directory, or if an operator has confirmed
- * the loss with the file {@link LogFileNames#REPLACED}. {@code seedlog format} creates that file too. It is deleted when
- * no replica is assigned to a missing directory, so it never covers a later loss.
+ * the loss with the file {@link LogFileNames#REPLACED}. {@code seedlog format} creates that file too. It is deleted
+ * when no replica is assigned to a missing directory, so it never covers a later loss.
  */
 final class MissingDirectories {
 

@@ -1,5 +1,6 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.replica.leader.TopicSettings;
 
@@ -11,4 +12,7 @@ public interface TopicConfigs {
 
     /** The partition settings of a topic. */
     TopicSettings settings(String topic);
+
+    /** Whether a partition is known to have several replicas. */
+    boolean isReplicated(TopicPartition partition);
 }

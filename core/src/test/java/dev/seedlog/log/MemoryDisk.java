@@ -447,6 +447,11 @@ public final class MemoryDisk implements Disk {
         }
 
         @Override
+        public boolean takeRegionFailure() {
+            return false;
+        }
+
+        @Override
         public void prefetch(FileRegion region, DiskDone done) {
             prefetches++;
             boolean fails = failPrefetches;

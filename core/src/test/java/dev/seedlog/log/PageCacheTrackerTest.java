@@ -163,12 +163,13 @@ class PageCacheTrackerTest {
     }
 
     @Test
-    void aFailedPrefetchFailsTheRead() {
+    void aFailedPrefetchLeavesTheVerdictToTheRead() {
         world.faults = "log.read.cold"::equals;
         disk.failPrefetches = true;
         readWarm(0);
         world.turn();
-        assertNotNull(world.offline);
+        assertNotNull(log.damage().takeSuspicion());
+        disk.failReads = true;
         assertThrows(LogDirectoryOffline.class, () -> readWarm(0));
     }
 

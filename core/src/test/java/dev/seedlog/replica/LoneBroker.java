@@ -1,5 +1,6 @@
 package dev.seedlog.replica;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.Faults;
@@ -61,6 +62,11 @@ public final class LoneBroker {
     /** The default configuration of topics, except for these. */
     static TopicConfigs configs(IntSupplier minInsyncReplicas, BooleanSupplier flushedAcks) {
         return new TopicConfigs() {
+            @Override
+            public boolean isReplicated(TopicPartition partition) {
+                return false;
+            }
+
             @Override
             public LogConfig log(String topic) {
                 return LogConfig.DEFAULT;

@@ -70,16 +70,6 @@ final class DiskIo {
                 ? new DiskException(Kind.FLUSH_FAILED, path, "cannot flush", null) : null;
     }
 
-    /** The error of a prefetch of this path. */
-    @Nullable DiskException failureOfRead(String path) {
-        try {
-            disk.faults().beforeRead(path);
-            return null;
-        } catch (DiskException e) {
-            return e;
-        }
-    }
-
     /** Starts an operation at the end of the turn. It takes a random time, and its result arrives in a later turn. */
     void whenReleased(Operation operation) {
         beginning.add(() -> disk.later(() -> {

@@ -48,7 +48,7 @@ public final class Hits {
         DISK_FULL,
         /** A write was misdirected. */
         MISDIRECTED,
-        /** A program read a flipped bit. */
+        /** A program read a flipped bit, or met a bad sector. */
         BIT_ROT,
         /** A request to the object store failed. */
         STORE_FAILED,

@@ -18,6 +18,7 @@ final class OpenFile implements DiskFile {
     private final String path;
     private final boolean writable;
     private final long truncationsBefore;
+    private boolean regionFailed;
     private boolean closed;
 
     OpenFile(DiskIo io, SimFile file, String path, boolean writable) {
@@ -47,7 +48,7 @@ final class OpenFile implements DiskFile {
             throw new IllegalArgumentException("cannot read " + length + " bytes at " + position + " of " + path);
         }
         io.trace().note(Trace.Kind.READ, position, length, path);
-        disk.faults().beforeRead(path);
+        disk.checkReadable(file, path, position, length);
         disk.reading(file, position, length);
         return file.read(position, target, offset, length);
     }
@@ -155,7 +156,14 @@ final class OpenFile implements DiskFile {
             throw new IllegalArgumentException(length + " bytes at " + position + " are not within " + path + " of "
                     + file.size());
         }
-        return new SimRegion(disk, file, path, position, length);
+        return new SimRegion(disk, file, path, position, length, () -> regionFailed = true);
+    }
+
+    @Override
+    public boolean takeRegionFailure() {
+        boolean failed = regionFailed;
+        regionFailed = false;
+        return failed;
     }
 
     @Override
@@ -164,7 +172,7 @@ final class OpenFile implements DiskFile {
         region.retain();
         io.whenReleased(() -> {
             region.release();
-            DiskException failure = io.failureOfRead(path);
+            DiskException failure = ((SimRegion) region).failureOfRead(0, region.sizeBytes());
             return () -> done.onDone(failure);
         });
     }

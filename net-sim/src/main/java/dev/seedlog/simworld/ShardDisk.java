@@ -66,19 +66,19 @@ final class ShardDisk implements Disk {
     @Override
     public void rename(String from, String to) {
         SimDirectory source = disk.parent(from);
-        Inode moved = source.entries().get(SimDisk.lastName(from));
+        Inode moved = source.entries().get(SimPaths.lastName(from));
         if (moved == null) {
             throw new DiskException(Kind.NOT_FOUND, from, "cannot rename", null);
         }
         SimDirectory target = disk.parent(to);
-        Inode replaced = target.entries().get(SimDisk.lastName(to));
+        Inode replaced = target.entries().get(SimPaths.lastName(to));
         if (replaced instanceof SimDirectory || replaced != null && moved instanceof SimDirectory) {
             throw new DiskException(Kind.ALREADY_EXISTS, to, "cannot rename " + from + " to it", null);
         }
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
-        source.change(operation, SimDisk.lastName(from), null);
-        target.change(operation, SimDisk.lastName(to), moved);
+        source.change(operation, SimPaths.lastName(from), null);
+        target.change(operation, SimPaths.lastName(to), moved);
         io.trace().note(Trace.Kind.RENAME, number, to.length(), to);
         io.reportReplace(from);
         io.reportReplace(to);
@@ -94,7 +94,7 @@ final class ShardDisk implements Disk {
     @Override
     public void delete(String path) {
         SimDirectory parent = disk.parent(path);
-        Inode gone = parent.entries().get(SimDisk.lastName(path));
+        Inode gone = parent.entries().get(SimPaths.lastName(path));
         if (gone == null) {
             throw new DiskException(Kind.NOT_FOUND, path, "cannot delete", null);
         }
@@ -103,7 +103,7 @@ final class ShardDisk implements Disk {
         }
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
-        parent.change(operation, SimDisk.lastName(path), null);
+        parent.change(operation, SimPaths.lastName(path), null);
         io.trace().note(Trace.Kind.DELETE, number, 0, path);
         io.reportReplace(path);
         disk.used(gone instanceof SimFile file ? -file.size() : 0);
@@ -171,7 +171,7 @@ final class ShardDisk implements Disk {
         SimFile file = new SimFile();
         long number = disk.nextOperation();
         SimDirectory.Operation operation = new SimDirectory.Operation(number);
-        parent.change(operation, SimDisk.lastName(path), file);
+        parent.change(operation, SimPaths.lastName(path), file);
         io.trace().note(Trace.Kind.CREATE, number, 1);
         journalNames(number, operation, parent);
         return file;

@@ -120,7 +120,7 @@ public final class SimDisk {
         makeDirectories(directory, new ArrayList<>());
         SimDirectory at = root;
         at.flushNow();
-        for (String name : names(directory)) {
+        for (String name : SimPaths.names(directory)) {
             at = (SimDirectory) at.entries().get(name);
             requireNonNull(at).flushNow();
         }
@@ -139,7 +139,7 @@ public final class SimDisk {
         report(directory, "is lost");
         note(Trace.Kind.DISK_FAULT, -1, 1);
         SimDirectory parent = parent(directory);
-        parent.change(new SimDirectory.Operation(++operations), lastName(directory), null);
+        parent.change(new SimDirectory.Operation(++operations), SimPaths.lastName(directory), null);
         parent.flushNow();
         usedBytes = sizeOf(root);
     }
@@ -155,7 +155,7 @@ public final class SimDisk {
             report(directory, "is restored from a backup");
             note(Trace.Kind.DISK_FAULT, -1, 2);
             SimDirectory parent = parent(directory);
-            parent.change(new SimDirectory.Operation(++operations), lastName(directory), copyOf(backup));
+            parent.change(new SimDirectory.Operation(++operations), SimPaths.lastName(directory), copyOf(backup));
             parent.flushNow();
             usedBytes = sizeOf(root);
         };
@@ -230,6 +230,20 @@ public final class SimDisk {
         return mending(file, position);
     }
 
+    /**
+    * Makes the sector with this byte unreadable until it is written. Reads, prefetches and transfers to a socket fail,
+    * also after a restart. This counts as bit rot when a program meets it.
+    *
+    * @return makes the sector readable again
+    */
+    public Runnable breakSector(String path, long position) {
+        note(Trace.Kind.DISK_FAULT, position, -1);
+        report(path, "has a bad sector at byte " + position);
+        SimFile file = file(path);
+        file.breakSector(position);
+        return mending(file, position);
+    }
+
     /** Replaces the content of a file durably, as {@code cp} or {@code truncate} do. The file may be open. */
     public void overwrite(String path, byte[] content) {
         note(Trace.Kind.DISK_FAULT, -1, content.length);
@@ -277,6 +291,15 @@ public final class SimDisk {
         };
     }
 
+    /** Fails a read of this range, if the disk has read errors or a bad sector there. */
+    void checkReadable(SimFile file, String path, long position, int length) {
+        faults.beforeRead(path);
+        if (file.hasBadSector(position, length)) {
+            context.hits().hit(Hits.Kind.BIT_ROT);
+            throw new DiskException(Kind.IO_ERROR, path, "cannot read a sector", null);
+        }
+    }
+
     /** A program reads a range of a file. */
     void reading(SimFile file, long position, int length) {
         Hits.Kind damage = file.damageAt(position, length);
@@ -290,7 +313,7 @@ public final class SimDisk {
         report(path, "is lost");
         usedBytes -= file(path).size();
         SimDirectory parent = parent(path);
-        parent.change(new SimDirectory.Operation(nextOperation()), lastName(path), null);
+        parent.change(new SimDirectory.Operation(nextOperation()), SimPaths.lastName(path), null);
         parent.flushNow();
     }
 
@@ -303,7 +326,7 @@ public final class SimDisk {
     /** Creates an empty file durably. */
     public void touch(String path) {
         SimDirectory parent = parent(path);
-        parent.change(new SimDirectory.Operation(nextOperation()), lastName(path), new SimFile());
+        parent.change(new SimDirectory.Operation(nextOperation()), SimPaths.lastName(path), new SimFile());
         parent.flushNow();
     }
 
@@ -348,7 +371,7 @@ public final class SimDisk {
      */
     public byte[] durableContent(String path, @Nullable String formerName) {
         SimDirectory at = root;
-        List<String> names = names(path);
+        List<String> names = SimPaths.names(path);
         for (int i = 0; i < names.size(); i++) {
             boolean last = formerName != null && i == names.size() - 1;
             Inode inode =
@@ -368,7 +391,7 @@ public final class SimDisk {
      */
     public byte[] flushedContent(String path) {
         Inode at = root;
-        for (String name : names(path)) {
+        for (String name : SimPaths.names(path)) {
             at = at instanceof SimDirectory directory ? directory.flushedEntry(name) : null;
         }
         return at instanceof SimFile file ? file.durablePrefix() : new byte[0];
@@ -496,7 +519,7 @@ public final class SimDisk {
 
     /** The parent directory of a path. */
     SimDirectory parent(String path) {
-        List<String> names = names(path);
+        List<String> names = SimPaths.names(path);
         Inode at = root;
         for (int i = 0; i < names.size() - 1; i++) {
             at = at instanceof SimDirectory directory ? directory.entries().get(names.get(i)) : null;
@@ -510,30 +533,19 @@ public final class SimDisk {
     /** The inode of a path. */
     @Nullable Inode find(String path) {
         Inode at = root;
-        int from = nameFrom(path, 0);
+        int from = SimPaths.nameFrom(path, 0);
         while (from < path.length()) {
-            int end = nameEnd(path, from);
+            int end = SimPaths.nameEnd(path, from);
             at = at instanceof SimDirectory directory ? directory.entries().get(path.substring(from, end)) : null;
-            from = nameFrom(path, end);
+            from = SimPaths.nameFrom(path, end);
         }
         return at;
-    }
-
-    static String lastName(String path) {
-        String last = "";
-        int from = nameFrom(path, 0);
-        while (from < path.length()) {
-            int end = nameEnd(path, from);
-            last = path.substring(from, end);
-            from = nameFrom(path, end);
-        }
-        return last;
     }
 
     /** Creates the missing directories of a path, and adds them to {@code made}. */
     void makeDirectories(String path, List<Made> made) {
         SimDirectory at = root;
-        for (String name : names(path)) {
+        for (String name : SimPaths.names(path)) {
             Inode next = at.entries().get(name);
             if (next == null) {
                 next = new SimDirectory();
@@ -564,34 +576,5 @@ public final class SimDisk {
             sum += inode instanceof SimFile file ? file.size() : sizeOf((SimDirectory) inode);
         }
         return sum;
-    }
-
-    private static List<String> names(String path) {
-        List<String> names = new ArrayList<>();
-        int from = nameFrom(path, 0);
-        while (from < path.length()) {
-            int end = nameEnd(path, from);
-            names.add(path.substring(from, end));
-            from = nameFrom(path, end);
-        }
-        return names;
-    }
-
-    /** The start of the next name in a path at or after {@code from}; the path's length if there is none. */
-    private static int nameFrom(String path, int from) {
-        int at = from;
-        while (at < path.length()) {
-            int end = nameEnd(path, at);
-            if (end > at && !(end == at + 1 && path.charAt(at) == '.')) {
-                return at;
-            }
-            at = end + 1;
-        }
-        return path.length();
-    }
-
-    private static int nameEnd(String path, int from) {
-        int end = path.indexOf('/', from);
-        return end < 0 ? path.length() : end;
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ final class SimFile extends Inode {
     private boolean flushesLie;
     private @Nullable DiskLock lock;
     private final List<Damage> damages = new ArrayList<>(0);
+
+    /** The positions of the sectors that cannot be read until they are written. */
+    private final TreeSet<Long> badSectors = new TreeSet<>();
 
     /** Corrupt bytes, with their correct content and the fault. */
     private record Damage(long position, byte[] sound, byte[] damaged, Hits.Kind kind) {
@@ -123,6 +127,9 @@ final class SimFile extends Inode {
     void write(long position, DirectBuffer source, int offset, int length) {
         keepImages(position, position + length);
         pages.write(position, source, offset, length);
+        if (!badSectors.isEmpty()) {
+            badSectors.subSet(position - position % SECTOR_BYTES, position + length).clear();
+        }
         size = Math.max(size, position + length);
     }
 
@@ -149,6 +156,7 @@ final class SimFile extends Inode {
         Truncation before = new Truncation(size, tail, durableSize, sizeAtLastBaseline, cutTail,
                 new TreeMap<>(cutImages));
         cutImages.clear();
+        badSectors.tailSet(to).clear();
         if (size > to || cutTail != null) {
             cutTail = new CutTail(to, tailWithOlder(to, tail), baselines + 1);
         }
@@ -313,6 +321,16 @@ final class SimFile extends Inode {
         pages.write(damage.position, damage.damaged, 0, damage.damaged.length);
     }
 
+    /** Makes the sector with this byte unreadable. */
+    void breakSector(long position) {
+        badSectors.add(position - position % SECTOR_BYTES);
+    }
+
+    boolean hasBadSector(long position, int length) {
+        Long last = badSectors.lower(position + length);
+        return length > 0 && last != null && last + SECTOR_BYTES > position;
+    }
+
     /** The fault that has damaged bytes in this range. */
     Hits.@Nullable Kind damageAt(long position, int length) {
         for (Damage damage : damages) {
@@ -330,10 +348,11 @@ final class SimFile extends Inode {
             mendImages(damage);
         }
         damages.clear();
+        badSectors.clear();
     }
 
     boolean isDamaged() {
-        return damages.stream().anyMatch(damage -> leftOf(damage) > 0);
+        return !badSectors.isEmpty() || damages.stream().anyMatch(damage -> leftOf(damage) > 0);
     }
 
     /** The content without the damage. */

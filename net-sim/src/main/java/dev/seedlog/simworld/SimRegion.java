@@ -1,7 +1,9 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskException;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** A file region. Using it after its last release fails the run. */
 final class SimRegion implements FileRegion {
@@ -12,9 +14,11 @@ final class SimRegion implements FileRegion {
     private final long position;
     private final int length;
     private final long generation;
+    private final Runnable onFailure;
     private int references = 1;
 
-    SimRegion(SimDisk disk, SimFile file, String path, long position, int length) {
+    SimRegion(SimDisk disk, SimFile file, String path, long position, int length, Runnable onFailure) {
+        this.onFailure = onFailure;
         this.disk = disk;
         this.file = file;
         this.path = path;
@@ -42,9 +46,23 @@ final class SimRegion implements FileRegion {
         if (!valid()) {
             return 0;
         }
-        disk.faults().beforeRead(path);
+        DiskException failure = failureOfRead(from, count);
+        if (failure != null) {
+            throw failure;
+        }
         disk.reading(file, position + from, count);
         return file.read(position + from, target, offset, count);
+    }
+
+    /** The error of a read or a prefetch of these bytes. */
+    @Nullable DiskException failureOfRead(int from, int count) {
+        try {
+            disk.checkReadable(file, path, position + from, count);
+            return null;
+        } catch (DiskException e) {
+            onFailure.run();
+            return e;
+        }
     }
 
     @Override

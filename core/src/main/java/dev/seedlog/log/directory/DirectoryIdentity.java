@@ -2,6 +2,7 @@ package dev.seedlog.log.directory;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
@@ -23,9 +24,12 @@ public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullabl
      */
     public static @Nullable MetaProperties read(Disk disk, String directory) {
         String path = directory + "/" + LogFileNames.META_PROPERTIES;
-        byte[] bytes = SmallFiles.read(disk, path);
         try {
+            byte[] bytes = SmallFiles.read(disk, path);
             return bytes == null ? null : MetaProperties.decode(path, bytes);
+        } catch (DiskException e) {
+            throw e.kind() == DiskException.Kind.IO_ERROR
+                    ? new DiskException(e.kind(), path, e.getMessage() + "; " + MetaProperties.ADVICE, e) : e;
         } catch (CorruptFileException e) {
             throw new CorruptFileException(path, e.problem() + "; " + MetaProperties.ADVICE);
         }

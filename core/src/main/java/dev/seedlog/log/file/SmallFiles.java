@@ -43,7 +43,7 @@ public final class SmallFiles {
                 throw new CorruptFileException(path, size + " bytes are too many");
             }
             byte[] bytes = new byte[(int) size];
-            int read = size == 0 ? 0 : file.read(0, new UnsafeBuffer(bytes), 0, bytes.length);
+            int read = size == 0 ? 0 : new BadSectors().read(disk, file, 0, new UnsafeBuffer(bytes), 0, bytes.length);
             if (read != bytes.length) {
                 throw new DiskException(DiskException.Kind.IO_ERROR, path, "read " + read + " of " + size + " bytes",
                         null);

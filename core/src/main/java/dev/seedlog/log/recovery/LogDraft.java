@@ -45,6 +45,8 @@ final class LogDraft implements LogView {
     long compactedBelow;
     long highWatermark;
     long logEndOffset;
+    /** See {@link LogRecovery#setReplicated}. */
+    boolean isReplicated;
 
     LogDraft(LogLocation location, LogConfig config) {
         this.context = location.context();

@@ -359,4 +359,9 @@ public final class LogRecovery {
     public @Nullable RuntimeException failure() {
         return failure;
     }
+
+    /** Sets whether other replicas exist. Otherwise an unreadable end fails the recovery, and is not truncated. */
+    public void setReplicated(boolean isReplicated) {
+        log.isReplicated = isReplicated;
+    }
 }

@@ -39,7 +39,7 @@ enum Loss {
 
     /** An observation of recovery. */
     enum Finding {
-        /** A flushed segment, or a part of one, is gone, and nothing has deleted it. */
+        /** A flushed segment, or a part of one, is gone, and nothing has deleted it. Or the end is unreadable. */
         VANISHED,
         /** The log has no segment or no topic id. Only the metadata shows whether it ever had records. */
         EMPTIED,

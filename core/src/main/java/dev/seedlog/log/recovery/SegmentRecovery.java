@@ -132,6 +132,9 @@ final class SegmentRecovery {
         }
         checkedEndOffset = check.endOffset();
         if (segment == log.segments.active()) {
+            if (!hints.clean() && segment.damage().skip(segment.sizeBytes() - 1) == segment.sizeBytes()) {
+                checkUnreadableEnd(segment);
+            }
             endChecksAt(checkedEndOffset);
             return Step.MORE;
         }
@@ -206,9 +209,21 @@ final class SegmentRecovery {
                     + " are damaged, not torn by a crash; restore the file, or, if another replica is in sync, move the"
                     + " partition's directory out of the log directory and let it be replicated again");
         }
+        checkUnreadableEnd(segment);
         int number = log.segments.floor(segment.baseOffset());
         tail = requireCheck().isMisplaced() ? new DamagedTail(log, number, null, 0)
                 : new DamagedTail(log, number + 1, segment, requireCheck().position());
+    }
+
+    /** No crash makes a sector unreadable, so invalid bytes at the end may hide acknowledged records. */
+    private void checkUnreadableEnd(Segment segment) {
+        if (log.context.badSectors().wereFoundIn(segment.file().path())) {
+            if (!log.isReplicated) {
+                throw new CorruptFileException(segment.file().path(), "it has unreadable sectors, and may be the only"
+                        + " copy; see specs/guides/repair.md, \"A damaged disk\"");
+            }
+            missing.found(Loss.Finding.VANISHED);
+        }
     }
 
     /** The part after the log's end, once {@link #check} has returned {@link Step#DAMAGED_TAIL}. */

@@ -8,6 +8,7 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timers;
+import dev.seedlog.log.file.BadSectors;
 import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.LogFileNames;
@@ -26,6 +27,7 @@ public final class LogContext {
     private final RandomSource random;
     private final BatchScan scan;
     private final UnsafeBuffer indexChunk = new UnsafeBuffer(new byte[INDEX_CHUNK_BYTES]);
+    private final BadSectors badSectors = new BadSectors();
     private final OpenLogFiles openFiles;
     private final PendingRolls rolls;
     private final SegmentBudget segments;
@@ -115,6 +117,11 @@ public final class LogContext {
     /** The buffer that all logs share to read many index entries. */
     UnsafeBuffer indexChunk() {
         return indexChunk;
+    }
+
+    /** The unreadable sectors of segments and indexes. */
+    public BadSectors badSectors() {
+        return badSectors;
     }
 
     OpenLogFiles openFiles() {

@@ -132,7 +132,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
     @Override
     public int read(long position, MutableDirectBuffer target, int offset, int length) {
-        return file().read(position, target, offset, length);
+        return context.badSectors().read(context.disk(), file(), position, target, offset, length);
     }
 
     @Override
@@ -167,6 +167,11 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     @Override
     public FileRegion region(long position, int length) {
         return file().region(position, length);
+    }
+
+    @Override
+    public boolean takeRegionFailure() {
+        return open != null && open.takeRegionFailure();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seedlog.server.config;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.LocalRetention;
 import dev.seedlog.base.config.NodeConfig;
@@ -10,6 +11,8 @@ import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.config.TieringConfig;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.CompressionLevels;
 import dev.seedlog.record.CompressionPolicy;
 import dev.seedlog.record.RecordReader;
@@ -57,6 +60,13 @@ public final class ImageTopicConfigs implements TopicConfigs {
             lastSettings = settingsOf(of(topic));
         }
         return lastSettings;
+    }
+
+    @Override
+    public boolean isReplicated(TopicPartition partition) {
+        TopicImage topic = metadata.image().topics().topic(partition.topic());
+        PartitionImage found = topic == null ? null : topic.partition(partition.partition());
+        return found != null && found.replicas().size() > 1;
     }
 
     private void ask(String topic) {

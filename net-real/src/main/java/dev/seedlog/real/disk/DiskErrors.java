@@ -37,6 +37,11 @@ public final class DiskErrors {
         return new DiskException(kind, path, tried, failure);
     }
 
+    /** Whether a transfer has failed at the disk (EIO), and not at its socket. Only the message shows that. */
+    public static boolean isOfDevice(IOException failure) {
+        return reasonOf(failure).matches(".*(Input/output|I/O) error.*");
+    }
+
     private static Kind kindOf(IOException failure) {
         if (failure instanceof NoSuchFileException) {
             return Kind.NOT_FOUND;

@@ -151,6 +151,11 @@ final class RealDiskFile implements DiskFile {
     }
 
     @Override
+    public boolean takeRegionFailure() {
+        return file.takeRegionFailure();
+    }
+
+    @Override
     public void prefetch(FileRegion region, DiskDone done) {
         requireOpen();
         RealFileRegion own = (RealFileRegion) region;
@@ -163,6 +168,7 @@ final class RealDiskFile implements DiskFile {
             try {
                 own.touch(PageWarmer.ofThread());
             } catch (IOException e) {
+                file.onRegionFailure();
                 failure = DiskErrors.of(path(), "prefetching", e);
             }
             own.release();

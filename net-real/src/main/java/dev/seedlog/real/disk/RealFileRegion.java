@@ -1,6 +1,7 @@
 package dev.seedlog.real.disk;
 
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.real.base.NioViews;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,6 +68,9 @@ public final class RealFileRegion implements FileRegion {
         long stamp = file.fenceTruncation();
         try {
             return valid() ? file.read(view, position + from) : 0;
+        } catch (DiskException e) {
+            file.onRegionFailure();
+            throw e;
         } finally {
             file.unfence(stamp);
         }
@@ -87,6 +91,11 @@ public final class RealFileRegion implements FileRegion {
             long sent = file.channel().transferTo(position + from, limitBytes, target);
             // Zero may also mean that another process has truncated the file.
             return sent > 0 || file.channel().size() >= position + from + limitBytes ? sent : TRUNCATED;
+        } catch (IOException e) {
+            if (DiskErrors.isOfDevice(e)) {
+                file.onRegionFailure();
+            }
+            throw e;
         } finally {
             file.unfence(stamp);
         }

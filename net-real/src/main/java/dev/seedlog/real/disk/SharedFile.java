@@ -4,6 +4,7 @@ import dev.seedlog.env.DiskException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class SharedFile implements OpenFiles.Entry {
     private final AtomicInteger references = new AtomicInteger(1);
     /** Regions are sent with the read lock, so that a truncation cannot change bytes during a transfer. */
     private final StampedLock truncations = new StampedLock();
+    private final AtomicBoolean regionFailed = new AtomicBoolean();
     private volatile long generation;
     /** The first failed flush, after which no other can be trusted. */
     private volatile @Nullable DiskException flushFailure;
@@ -78,6 +80,14 @@ final class SharedFile implements OpenFiles.Entry {
         } finally {
             truncations.unlockWrite(stamp);
         }
+    }
+
+    void onRegionFailure() {
+        regionFailed.set(true);
+    }
+
+    boolean takeRegionFailure() {
+        return regionFailed.get() && regionFailed.getAndSet(false);
     }
 
     long fenceTruncation() {

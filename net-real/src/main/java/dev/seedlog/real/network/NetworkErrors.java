@@ -3,6 +3,7 @@ package dev.seedlog.real.network;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.real.disk.DiskErrors;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -32,7 +33,7 @@ final class NetworkErrors {
         if (text.contains("timed out") || text.contains("unreachable")) {
             return CloseReason.UNREACHABLE;
         }
-        return text.contains("Input/output error") ? CloseReason.DISK_ERROR : CloseReason.RESET;
+        return DiskErrors.isOfDevice(failure) ? CloseReason.DISK_ERROR : CloseReason.RESET;
     }
 
     /** The reason why an address cannot be bound. */

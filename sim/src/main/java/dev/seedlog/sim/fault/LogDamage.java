@@ -20,8 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Damages a partition's log: a bit flips, or a part of a batch is written over the records of another one on the same
- * disk. The operator has a copy of the bytes and restores them after a while, so no record may be lost.
+ * Damages a partition's log: a bit flips, a sector becomes unreadable, or a part of a batch is written over the records
+ * of another one on the same disk. The operator has a copy of the bytes and restores them after a while, so no record
+ * may be lost.
  *
  * <p>A flipped bit in a closed segment is <i>lasting</i> if another replica has the batch: the broker must repair it,
  * also after the end of all faults. The operator only restores it when no whole replica is left, or when the batch is
@@ -48,7 +49,9 @@ public final class LogDamage {
     private static final int SECTOR_BYTES = 512;
     private static final int MAX_DRAWS = 5;
     private static final int DERIVED_ONE_IN = 3;
-    private static final List<FileFault.Kind> IN_PLACE = List.of(FileFault.Kind.FLIP, FileFault.Kind.ZEROS);
+    private static final int BAD_SECTOR_ONE_IN = 2;
+    private static final List<FileFault.Kind> IN_PLACE =
+            List.of(FileFault.Kind.FLIP, FileFault.Kind.ZEROS, FileFault.Kind.BAD_SECTOR);
     private static final List<String> ALWAYS_DERIVED = List.of(LogFileNames.LEADER_EPOCHS, LogFileNames.INDEX,
             LogFileNames.TIME_INDEX, LogFileNames.TXN_INDEX, LogFileNames.SEGMENTS);
 
@@ -121,17 +124,31 @@ public final class LogDamage {
             Batch batch = segment.batches.get(random.nextInt(segment.batches.size()));
             int place = place(random, batch.sizeBytes);
             int mask = 1 << random.nextInt(Byte.SIZE);
-            if (!hidesBatches(segment, batch, place, mask)) {
-                Runnable repair = disk().rot(segment.path, batch.position + place, mask);
-                DamagedBatches batches = new DamagedBatches(List.of(segment.place(batch)), repair);
-                if (isClosed(segment) && budget.isReplicated(server, segment.partition, batch.baseOffset)) {
-                    begin(FaultKind.BIT_ROT, batches, true);
-                    watch(requireNonNull(damage));
-                } else {
-                    begin(FaultKind.BIT_ROT, nanos, batches);
-                }
+            int sector = (batch.position + place) / SECTOR_BYTES * SECTOR_BYTES;
+            List<Batch> inSector = batches(segment.path).stream()
+                    .filter(each -> each.position < sector + SECTOR_BYTES && sector < each.position + each.sizeBytes)
+                    .toList();
+            if (random.nextInt(BAD_SECTOR_ONE_IN) == 0 && segment.batches.containsAll(inSector)) {
+                beginRot(segment, inSector, disk().breakSector(segment.path, sector), nanos);
+            } else if (!hidesBatches(segment, batch, place, mask)) {
+                beginRot(segment, List.of(batch), disk().rot(segment.path, batch.position + place, mask), nanos);
             }
         }
+    }
+
+    private void beginRot(Segment segment, List<Batch> hit, Runnable repair, long nanos) {
+        DamagedBatches batches = new DamagedBatches(hit.stream().map(segment::place).toList(), repair);
+        if (isClosed(segment) && isReplicated(batches)) {
+            begin(FaultKind.BIT_ROT, batches, true);
+            watch(requireNonNull(damage));
+        } else {
+            begin(FaultKind.BIT_ROT, nanos, batches);
+        }
+    }
+
+    private boolean isReplicated(DamagedBatches batches) {
+        return batches.places.stream()
+                .allMatch(place -> budget.isReplicated(server, place.partition, place.baseOffset));
     }
 
     private boolean isClosed(Segment segment) {
@@ -150,7 +167,7 @@ public final class LogDamage {
                     LogFileNames.LOG_STARTS, place.partition);
             if (!DamagedFiles.isDamaged(server, place.partition)) {
                 end(false);
-            } else if (isDeleted || !budget.isReplicated(server, place.partition, place.baseOffset)) {
+            } else if (isDeleted || !isReplicated(watched.batches)) {
                 end(true);
             } else {
                 watch(watched);

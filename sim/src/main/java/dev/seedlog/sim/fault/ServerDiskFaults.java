@@ -47,7 +47,15 @@ final class ServerDiskFaults {
     }
 
     FaultOutcome failReads(long nanos, RandomSource random) {
-        return begin(FaultKind.READ_ERROR, nanos, random, () -> disk().faults().failReads(rate(random)));
+        return begin(FaultKind.READ_ERROR, nanos, random, () -> {
+            int permille = rate(random);
+            disk().faults().failReads(permille);
+            if (permille == FaultSite.PERMILLE) {
+                // A node retries a few errors. Only a directory whose reads all fail goes offline.
+                String directory = server.directories().get(random.nextInt(server.directories().size()));
+                disk().faults().where(path -> path.startsWith(directory + "/")).atMost(Long.MAX_VALUE);
+            }
+        });
     }
 
     FaultOutcome failWrites(long nanos, RandomSource random) {

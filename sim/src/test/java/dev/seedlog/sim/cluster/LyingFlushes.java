@@ -136,6 +136,11 @@ public final class LyingFlushes implements NodeProgram {
         }
 
         @Override
+        public boolean takeRegionFailure() {
+            return file.takeRegionFailure();
+        }
+
+        @Override
         public void prefetch(FileRegion region, DiskDone done) {
             file.prefetch(region, done);
         }

@@ -2,7 +2,6 @@ package dev.seedlog.sim.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.base.Nanos;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.raft.QuorumStateFile;
 import dev.seedlog.raft.message.MetadataPartition;
@@ -22,7 +21,6 @@ final class SweepRun {
     private static final List<String> IDENTITY = List.of(LogFileNames.META_PROPERTIES, QuorumStateFile.NAME);
     /** The reactions of a node, by the probe that shows each. The first one that occurs names the outcome. */
     private static final List<Map.Entry<String, String>> REACTIONS = List.of(
-            Map.entry("log.directory.offline", "exits, and is whole after a start"),
             Map.entry("quorum.repair.begun", "metadata fetched again"),
             Map.entry("replica.repair.truncated", "records fetched again"),
             Map.entry("log.damage.overwritten", "batches overwritten"),
@@ -87,23 +85,8 @@ final class SweepRun {
             // The oracle reads the disk, and would blame the damaged node for its own file. The audit judges all three.
             cluster.allowDataLoss();
         }
-        if (fault.kind() == FileFault.Kind.READ_ERROR) {
-            node.allowExit();
-            restartAfterExit();
-        }
         Runnable restore = fault.inject(node.disk(), tried.path(), swept.earlierVersion(node, tried.path()));
         return isSegment && !tried.path().contains(MetadataPartition.TOPIC) ? restore : () -> {};
-    }
-
-    /** A read error takes the only log directory offline, so the node exits. Its supervisor starts it again. */
-    private void restartAfterExit() {
-        cluster.world().in(Nanos.ofSeconds(1), () -> {
-            if (node.isRunning() || node.exitReason() == null) {
-                restartAfterExit();
-            } else {
-                node.start();
-            }
-        });
     }
 
     /** Starts the node if it is down; false if it stops instead, which only its identity excuses. */

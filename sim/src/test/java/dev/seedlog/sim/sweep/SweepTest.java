@@ -35,6 +35,9 @@ class SweepTest {
             FOLLOWER STOPPED .*metadata-0/leader-epoch-checkpoint, .*line 3 | rebuilt
             FOLLOWER STOPPED .*metadata-0/quorum-state, .*line 1, word 3 | stops, and says what to do
             FOLLOWER STOPPED bootstrap.checkpoint, zeros | no harm
+            LEADER RUNNING plain-0/0+32.log, bad sector | batches overwritten
+            LEADER STOPPED plain-0/0+16.index, bad sector | rebuilt
+            FOLLOWER STOPPED .*metadata-0/0+.log, bad sector | metadata fetched again
             """;
 
     static Stream<Arguments> sample() {

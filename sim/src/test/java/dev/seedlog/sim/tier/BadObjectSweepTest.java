@@ -59,7 +59,7 @@ class BadObjectSweepTest {
                 // The layout of an index in the store is not that of an offset index.
                 for (FileFault fault : FileFault.allOf(url.replace(".index", ""), t.store.read(url),
                         earlier.containsKey(url))) {
-                    if (titles.add(fault.title())) {
+                    if (fault.kind() != FileFault.Kind.BAD_SECTOR && titles.add(fault.title())) {
                         Stream.of(State.values()).forEach(state -> cases.add(Arguments.of(url, fault, state)));
                     }
                 }

@@ -387,4 +387,16 @@ class DamagedCompactedLogsTest {
         cluster.node(1).restart();
         assertHealed();
     }
+
+    @Test
+    void aCompactionFindsABadSector() {
+        cluster.config("seedlog.scrub.pause.ms", "3600000");
+        start("compact", ALL);
+        fillTo(10);
+        letCleanersRun();
+        replica(2).breakSector(1);
+        put(keyOf(2));
+        fillTo(20);
+        assertHealed();
+    }
 }

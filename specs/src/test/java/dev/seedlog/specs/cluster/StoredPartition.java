@@ -29,6 +29,12 @@ record StoredPartition(SimDisk disk, String directory) {
         disk.zero(batch.path, batch.position, batch.sizeBytes);
     }
 
+    /** Makes the sector unreadable in which the batch at an offset begins. */
+    void breakSector(long offset) {
+        Place batch = placeOf(offset);
+        disk.breakSector(batch.path, batch.position);
+    }
+
     int batchBytes(long offset) {
         return placeOf(offset).sizeBytes;
     }

@@ -135,11 +135,14 @@ final class TopicClient {
 
     /** Fetches without a session. */
     FetchResponse fetch(int broker, int version, long offset, int leaderEpoch) {
+        return cluster.node(broker).call(Api.FETCH, version, fetchRequest(offset, leaderEpoch), FetchResponse::read);
+    }
+
+    FetchRequest fetchRequest(long offset, int leaderEpoch) {
         var partition = FetchRequest.FetchPartition.builder().fetchOffset(offset).currentLeaderEpoch(leaderEpoch)
                 .partitionMaxBytes(FETCH_BYTES).build();
         var topic = FetchRequest.FetchTopic.builder().topicId(id).partitions(List.of(partition)).build();
-        var request = FetchRequest.builder().maxBytes(FETCH_BYTES).sessionEpoch(-1).topics(List.of(topic)).build();
-        return cluster.node(broker).call(Api.FETCH, version, request, FetchResponse::read);
+        return FetchRequest.builder().maxBytes(FETCH_BYTES).sessionEpoch(-1).topics(List.of(topic)).build();
     }
 
     /** All committed records, as a consumer reads them from a broker. */

@@ -36,7 +36,8 @@ public record FileFault(Kind kind, String field, int position, int amount) {
         EMPTY("empty file"),
         LOST("no file"),
         EARLIER("earlier version"),
-        READ_ERROR("read error");
+        READ_ERROR("read error"),
+        BAD_SECTOR("bad sector");
 
         private final String title;
 
@@ -46,7 +47,7 @@ public record FileFault(Kind kind, String field, int position, int amount) {
 
         /** Whether the file keeps its size, and the simulated disk remembers the right bytes. */
         public boolean isInPlace() {
-            return this == FLIP || this == ZEROS;
+            return this == FLIP || this == ZEROS || this == BAD_SECTOR;
         }
 
         @Override
@@ -68,6 +69,9 @@ public record FileFault(Kind kind, String field, int position, int amount) {
         if (content.length > 0) {
             all.add(new FileFault(Kind.EMPTY, "", 0, 0));
             all.add(new FileFault(Kind.READ_ERROR, "", content.length / 2, 0));
+        }
+        for (int at = 0; at < content.length; at += SECTOR_BYTES) {
+            all.add(new FileFault(Kind.BAD_SECTOR, "", at, SECTOR_BYTES));
         }
         for (FileLayout.Structure structure : FileLayout.of(name, content).structures()) {
             addFaults(all, structure, content);
@@ -124,6 +128,9 @@ public record FileFault(Kind kind, String field, int position, int amount) {
             case ZEROS -> {
                 return disk.zero(path, position, amount);
             }
+            case BAD_SECTOR -> {
+                return disk.breakSector(path, position);
+            }
             case CUT, EMPTY -> disk.overwrite(path, Arrays.copyOf(disk.content(path), position));
             case LOST -> disk.lose(path);
             case EARLIER -> disk.overwrite(path, requireNonNull(earlier));
@@ -150,6 +157,7 @@ public record FileFault(Kind kind, String field, int position, int amount) {
             }
             case CUT, EMPTY -> store.truncate(url, position);
             case LOST -> store.delete(url);
+            case BAD_SECTOR -> throw new IllegalArgumentException("an object has no sectors");
             case EARLIER -> store.write(url, requireNonNull(earlier));
             case READ_ERROR -> store.faults().where(url::equals).set(StoreFault.SHORT_READ, 1_000).atMost(1);
         }

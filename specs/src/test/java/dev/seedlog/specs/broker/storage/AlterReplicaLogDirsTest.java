@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.log.Batches;
 import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.simworld.DiskFaults;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
@@ -172,7 +173,10 @@ class AlterReplicaLogDirsTest extends SingleNodeTest {
         node.disk().lose(SECOND + "/" + copy + "/partition.metadata");
         String last = node.disk().names(SECOND + "/payments-0", true).stream().filter(name -> name.endsWith(".log"))
                 .max(String::compareTo).orElseThrow();
-        node.disk().faults().where(path -> path.endsWith("payments-0/" + last)).failReads(1_000);
+        // The whole directory fails from the first read of that segment on.
+        DiskFaults faults = node.disk().faults();
+        faults.where(path -> path.endsWith("payments-0/" + last) || faults.failed() > 0 && path.startsWith(SECOND))
+                .failReads(1_000);
         startAgain();
         createTopic("invoices", 1);
         assertEquals(40, read("orders", 40).size());

@@ -257,7 +257,7 @@ class DiskErrorsTest extends SingleNodeTest {
     @Test
     void anUnreadableIdentityPreventsTheStart() {
         node.stop();
-        node.disk().faults().where(path -> path.endsWith("meta.properties")).failReads(1000).atMost(2);
+        node.disk().faults().where(path -> path.endsWith("meta.properties")).failReads(1000);
         assertFalse(tryStartAgain());
         assertEquals(5, node.exitStatus(), node.exitReason());
         node.disk().faults().clear();
