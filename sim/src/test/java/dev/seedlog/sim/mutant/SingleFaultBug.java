@@ -38,6 +38,8 @@ enum SingleFaultBug {
     TINY_PIECE_ENDS_FRAME(Bug.in("wire.frame.FrameAssembler", "onBytes/3", PlantedBugs.TinyPieceEndsFrame.class)),
     /** A segment that cannot be read is treated as if it did not have the offset. */
     UNREADABLE_SKIPPED(Bug.in("log.segment.Segment", "locate/2", PlantedBugs.NotThereAtError.class)),
+    /** A read that fails again counts as successful. */
+    READ_ERROR_SWALLOWED(Bug.in("log.file.BadSectors", "tryRead/5", PlantedBugs.Always.class)),
     /** A failed write counts as successful. */
     WRITE_ERROR_SWALLOWED(Bug.in("log.segment.Segment", "write/3", PlantedBugs.WrittenAllTheSame.class)),
     /** A write to a full disk counts as successful. */
