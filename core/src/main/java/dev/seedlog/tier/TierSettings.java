@@ -1,5 +1,7 @@
 package dev.seedlog.tier;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
@@ -31,7 +33,7 @@ record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNan
                 config.getInt(BrokerConfigKeys.SEEDLOG_REMOTE_CHUNK_BYTES),
                 config.getInt(BrokerConfigKeys.REMOTE_FETCH_MAX_WAIT_MS),
                 config.getBoolean(BrokerConfigKeys.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE),
-                config.getString(BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_ADOPT));
+                requireNonNull(config.getString(BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_ADOPT)));
     }
 
     /** The time between two stamps. A copy of the store or of the cluster that is younger may pass for the original. */
