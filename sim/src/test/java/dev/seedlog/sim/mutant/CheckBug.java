@@ -33,8 +33,9 @@ enum CheckBug {
     /** Some fetches at the log end offset get OFFSET_OUT_OF_RANGE. */
     TAIL_UNKNOWN("offset-out-of-range", VerdictOfSeed.NONE,
             Bug.in("replica.served.ServedPartition", "read/4", PlantedBugs.TailUnknown.class)),
-    /** A segment that cannot be read is treated as if it did not have the offset. */
-    UNREADABLE_SKIPPED("int-poll-skip", "read-error", SingleFaultBug.UNREADABLE_SKIPPED.bug()),
+    /** Some reads for consumers begin after the requested offset. */
+    READ_BEGINS_LATE("int-poll-skip", "none",
+            Bug.in("log.PartitionLog", "readForConsumer/4", PlantedBugs.SomeOffsetsLater.class)),
     /** A frame is processed without its last bytes if they arrive in very small pieces. */
     TINY_PIECE_ENDS_FRAME("inconsistent-offsets", "chunks", SingleFaultBug.TINY_PIECE_ENDS_FRAME.bug()),
     /** A retried batch that is already in the log gets an error instead of its first response. */

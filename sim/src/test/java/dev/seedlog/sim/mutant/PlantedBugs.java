@@ -172,17 +172,15 @@ final class PlantedBugs {
         }
     }
 
-    static final class NotThereAtError {
-        private NotThereAtError() {
+    /** A read at each seventh offset skips to the last record that it may return. */
+    static final class SomeOffsetsLater {
+        private SomeOffsetsLater() {
         }
 
-        @Advice.OnMethodExit(onThrowable = DiskException.class)
-        static void exit(@Advice.Thrown(readOnly = false) Throwable failure,
-                @Advice.Return(readOnly = false) boolean found) {
-            if (failure != null) {
-                failure = null;
-                found = false;
-            }
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 0, readOnly = false) long offset,
+                @Advice.Argument(3) long upperBound) {
+            offset = offset % 7 == 6 ? Math.max(offset, upperBound - 1) : offset;
         }
     }
 

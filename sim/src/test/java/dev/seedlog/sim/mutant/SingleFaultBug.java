@@ -36,8 +36,6 @@ enum SingleFaultBug {
     TIRED_OF_CONNECTING(Bug.in("client.ClientChannel", "connect/0", PlantedBugs.TiredOfConnecting.class)),
     /** A frame is processed without its last bytes if they arrive in very small pieces. */
     TINY_PIECE_ENDS_FRAME(Bug.in("wire.frame.FrameAssembler", "onBytes/3", PlantedBugs.TinyPieceEndsFrame.class)),
-    /** A segment that cannot be read is treated as if it did not have the offset. */
-    UNREADABLE_SKIPPED(Bug.in("log.segment.Segment", "locate/2", PlantedBugs.NotThereAtError.class)),
     /** A read that fails again counts as successful. */
     READ_ERROR_SWALLOWED(Bug.in("log.file.BadSectors", "tryRead/5", PlantedBugs.Always.class)),
     /** A failed write counts as successful. */
