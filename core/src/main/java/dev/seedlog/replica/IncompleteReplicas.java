@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
  * Records that it has at that time are of an earlier assignment, and are repaired like damage. The report waits until
  * they are set aside durably. If the controller elects the replica before, it keeps them.
  *
+ * <p>An empty log in the place of a missing directory must not count as a copy for {@link MissingDirectories}. After a
+ * power cut, the metadata still names a leader whose disk may be missing too. So the broker reports the new directory
+ * only when the replica has fetched records or joined the ISR.
+ *
  * <p>The only replica of a partition is never reported, because there is no better one.
  */
 final class IncompleteReplicas {
@@ -42,16 +46,34 @@ final class IncompleteReplicas {
     /**
      * Whether an empty log may be created for a replica. If the controller counts on the log of an earlier process, it
      * must learn of the loss first. Otherwise a crash would leave an empty log that passes for a complete one.
-    *
-    * @param isDirectoryGone without a leader, such a replica must not count as a copy for {@link MissingDirectories}
     */
     boolean mayCreateLog(Replica replica, PartitionImage partition, boolean isDirectoryGone) {
-        boolean counts = partition.mayBeElected(brokerId) || isDirectoryGone && !partition.hasLeader();
-        if (!replica.isOlderThanProcess() || !counts || !mustReport(partition)) {
+        if (!replica.isOlderThanProcess() || !mustReport(partition)) {
             return true;
+        } else if (partition.mayBeElected(brokerId) || isDirectoryGone && !partition.hasLeader()) {
+            report(replica, "its log is gone");
+            return false;
+        } else if (isDirectoryGone && replica.lossReport() == LossReport.NONE) {
+            replica.setLossReport(LossReport.DEFERRED);
         }
-        report(replica, "its log is gone");
-        return false;
+        return true;
+    }
+
+    /** A replica's log has changed. */
+    void onChanged(Replica replica) {
+        if (replica.lossReport() == LossReport.DEFERRED && replica.requireLog().sizeBytes() > 0) {
+            replica.setLossReport(LossReport.NONE);
+            reportDirectory(replica);
+        }
+    }
+
+    private void updateDeferred(Replica replica, PartitionImage partition) {
+        if (partition.mayBeElected(brokerId) || DirectoryIds.isReserved(replica.assignedDirectory())) {
+            replica.setLossReport(LossReport.NONE);
+        } else if (!partition.hasLeader()) {
+            replica.setLossReport(LossReport.NONE);
+            replica.requireLog().damage().addMissingEnd();
+        }
     }
 
     /** A replica has got its log, or another directory in the metadata. Marks a log of an earlier assignment. */
@@ -81,6 +103,9 @@ final class IncompleteReplicas {
         if (partition.mayBeElected(brokerId)) {
             log.damage().setOutdated(false);
         }
+        if (replica.lossReport() == LossReport.DEFERRED) {
+            updateDeferred(replica, partition);
+        }
         if (log.damage().isEndMissing() && mustReport(partition)) {
             report(replica, "its log lacks records that it had");
             return false;
@@ -93,7 +118,7 @@ final class IncompleteReplicas {
             reports.stopLogEnd(replica.id());
         }
         boolean isIncomplete = partition.isIncomplete(brokerId);
-        if (!isIncomplete || partition.hasLeader()) {
+        if (isIncomplete ? partition.hasLeader() : replica.lossReport() != LossReport.DEFERRED) {
             reportDirectory(replica);
         }
         return !isIncomplete;
@@ -117,7 +142,7 @@ final class IncompleteReplicas {
         if (replica.lossReport() != LossReport.SENT) {
             probes.report(LOG, new ReplicaEvent.ReportedIncomplete(replica.name(), brokerId, why));
         }
-        replica.onLossReported();
+        replica.setLossReport(LossReport.SENT);
         reports.assign(replica.id(), DirectoryIds.INCOMPLETE);
     }
 }

@@ -4,6 +4,8 @@ package dev.seedlog.replica;
 enum LossReport {
     /** This process has found no loss. */
     NONE,
+    /** The replica's directory is gone, and its new log has had nothing from a leader yet. That one may be gone too. */
+    DEFERRED,
     /** The replica is reported as incomplete, and the metadata does not show that yet. */
     SENT,
     /** The metadata has shown it. */

@@ -71,8 +71,8 @@ public final class Replica {
         return lossReport;
     }
 
-    void onLossReported() {
-        lossReport = LossReport.SENT;
+    void setLossReport(LossReport next) {
+        lossReport = next;
     }
 
     /** The log; null while it is being opened, and if that failed. */

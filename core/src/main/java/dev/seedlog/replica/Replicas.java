@@ -294,6 +294,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             waking.addAll(moved);
             moved.clear();
             for (int i = 0; i < waking.size(); i++) {
+                incomplete.onChanged(waking.get(i));
                 roles.wake(waking.get(i));
             }
             waking.clear();

@@ -41,7 +41,10 @@ class UnmountedDirectoryTest {
     /** Stops a broker, and returns the action that mounts its disk again. */
     private Runnable unmount(SimulatedNode node) {
         cluster.runFor(Duration.ofSeconds(1));
-        SimDisk disk = node.stop().disk();
+        return unmount(node.stop().disk());
+    }
+
+    private static Runnable unmount(SimDisk disk) {
         assertTrue(disk.isDirectory(DISK + "/orders-0"));
         Runnable mount = disk.backUp(DISK);
         disk.loseDirectory(DISK);
@@ -116,6 +119,16 @@ class UnmountedDirectoryTest {
     void aPartitionWaitsIfTheDisksOfAllReplicasAreMissing(int firstToStart) {
         fill(TopicSpec.named("orders").replicas(1, 2));
         List<Runnable> mounts = cluster.brokers().stream().map(this::unmount).toList();
+        expectOfflineUntilMounted(firstToStart, mounts);
+    }
+
+    @Test
+    void theEmptyFollowerOfACrashedLeaderIsNoCopy() {
+        fill(TopicSpec.named("orders").replicas(1, 2));
+        expectOfflineUntilMounted(2, List.of(unmount(cluster.node(2)), unmount(broker.kill().disk())));
+    }
+
+    private void expectOfflineUntilMounted(int firstToStart, List<Runnable> mounts) {
         for (int id : List.of(firstToStart, 3 - firstToStart)) {
             cluster.node(id).restart();
             cluster.runFor(Duration.ofSeconds(5));
