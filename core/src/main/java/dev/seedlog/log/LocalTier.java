@@ -104,9 +104,9 @@ public final class LocalTier {
         return count == 0 ? 0 : segments.get(count).baseOffset();
     }
 
-    /** Rolls the active segment if it has expired too, so that it can be uploaded. */
+    /** Rolls the active segment if it has expired or the directory is short of room, so that it can be uploaded. */
     public void rollIfExpired() {
-        if (countExpired() == log.state().segments.size()) {
+        if (countExpired() == log.state().segments.size() || log.space().isShort() && log.config().tiering().copies()) {
             roll();
         }
     }
@@ -151,7 +151,7 @@ public final class LocalTier {
         LogState state = log.state();
         log.write();
         if (state.segments.active().sizeBytes() == 0 || state.offsets.highWatermark() < state.offsets.end()
-                || !state.context.rolls().hasRoom()) {
+                || !state.context.rolls().hasRoom() || !log.space().tryTakeForRoll()) {
             return false;
         }
         try {

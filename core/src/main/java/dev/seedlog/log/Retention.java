@@ -46,7 +46,10 @@ final class Retention {
         appender.write();
         int expired = log.search(() -> countExpired(log.context.clock().epochMillis()));
         // Without room for a roll, the active segment expires at the next check.
-        expired -= expired == log.segments.size() && !log.context.rolls().hasRoom() ? 1 : 0;
+        if (expired == log.segments.size()
+                && !(log.context.rolls().hasRoom() && log.context.space().tryTakeForRoll())) {
+            expired--;
+        }
         if (expired == 0 || !appender.isQueueEmpty() || truncating.getAsBoolean()) {
             return 0;
         }

@@ -30,6 +30,10 @@ public final class DirectorySpace {
     private static final long MAX_DERIVED_BYTES = 1L << 30;
     private static final int DERIVED_PART = 10;
     private static final int MARGIN_PART = 4;
+    /** The blocks of the indexes, the snapshot and the checkpoints that follow a roll. */
+    private static final int ROLL_BYTES = 8 * 4_096;
+    /** Rolls leave this part of the reserve, which is less than the ballast. */
+    private static final int ROLL_FLOOR_PART = 64;
 
     private final Disk disk;
     private final DirectoryHealth health;
@@ -39,6 +43,7 @@ public final class DirectorySpace {
     /** The last measurement, less the bytes that were taken and are not part of it. */
     private long freeBytes = Long.MAX_VALUE;
     private long creditBytes;
+    private long rollCreditBytes;
     /** The bytes that this turn has taken. The file system may not have them yet. */
     private long turnBytes;
     private boolean isShort;
@@ -67,6 +72,8 @@ public final class DirectorySpace {
         }
         freeBytes = usableBytes - turnBytes;
         creditBytes = reserveBytes / MARGIN_PART / limits.writers();
+        long rollFloorBytes = Math.min(reserveBytes, MAX_DERIVED_BYTES) / ROLL_FLOOR_PART;
+        rollCreditBytes = (freeBytes - rollFloorBytes) / 2 / limits.writers();
         if (isShort ? usableBytes >= resumeBytes() : usableBytes < reserveBytes) {
             isShort = !isShort;
             onChange.run();
@@ -105,6 +112,16 @@ public final class DirectorySpace {
     /** Takes room for a compaction. It must not cause a shortage, but may use the reserve to end one. */
     public boolean tryTakeForCompaction(long bytes) {
         return tryTake(bytes, isShort ? reserveBytes / 2 : reserveBytes);
+    }
+
+    /**
+     * Takes room for the roll of a segment that is to be deleted. Such a roll may use nearly all of the reserve. It
+     * frees space only later, so those of all partitions at once could fill the disk.
+     */
+    public boolean tryTakeForRoll() {
+        boolean isTaken = reserveBytes == 0 || rollCreditBytes > 0;
+        rollCreditBytes -= ROLL_BYTES;
+        return isTaken;
     }
 
     /** Whether work that can wait may write so many bytes, and still stay clear of the reserve. */

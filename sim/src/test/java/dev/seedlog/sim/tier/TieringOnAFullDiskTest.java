@@ -6,11 +6,11 @@ import org.junit.jupiter.api.Test;
 class TieringOnAFullDiskTest {
 
     @Test
-    void uploadedSegmentsAreDeletedFirst() {
+    void allSegmentsMoveToTheStoreIncludingTheActiveOne() {
         try (var t = TieredTopic.cluster(1, "seedlog.disk.reserve.bytes", "200000")
                 .create("local.retention.bytes", "-2")) {
             t.produce(45).awaitUploaded(40).leader().disk().fillUpTo(150_000);
-            t.awaitLocalStart(40).expectReadsFrom(0);
+            t.awaitLocalStart(45).expectReadsFrom(0);
         }
     }
 }

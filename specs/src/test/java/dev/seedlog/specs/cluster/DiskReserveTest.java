@@ -26,6 +26,7 @@ import dev.seedlog.wire.message.WriteTxnMarkersResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -304,5 +305,18 @@ class DiskReserveTest {
 
         leaveFree(1, RESERVE_BYTES - 1);
         awaitWritable(big);
+    }
+
+    /** A roll writes small files before its old segment is deleted. */
+    @Test
+    void retentionRollsNoMoreSegmentsThanFit() {
+        start(ClusterDriver.simulated(1).config("log.retention.ms", "-1"));
+        List<TopicClient> topics = IntStream.range(0, 100)
+                .mapToObj(number -> TopicClient.create(cluster, TopicSpec.named("t" + number).replicas(1))).toList();
+        topics.forEach(topic -> write(topic, RECORD_BYTES));
+        leaveFree(1, RESERVE_BYTES / 40);
+
+        cluster.call(ConfigCalls.alterBroker(1, Map.of("log.retention.ms", "1")));
+        awaitWritable(topics.get(0));
     }
 }
