@@ -42,7 +42,7 @@ public interface RemoteLog {
     /** The offset after the last uploaded record; -1 if there is none, or unless {@link #isLoaded()}. */
     long endOffset();
 
-    /** The leader epochs of the uploaded records; empty unless {@link #isLoaded()}. */
+    /** The leader epochs of the uploaded records after their last gap; empty unless {@link #isLoaded()}. */
     List<EpochEntry> epochs();
 
     /**

@@ -56,6 +56,7 @@ final class LeaderCatchUp {
     private final PartitionTier tier;
     private final PartitionLog log;
     private final TaskSteps steps;
+    private final boolean mayHaveLostRecords;
     private final Runnable onProgress;
     private final DamagedReads damagedReads = new DamagedReads();
     private final Map<SegmentName, RemoteSegments> described = new TreeMap<>();
@@ -69,15 +70,16 @@ final class LeaderCatchUp {
      *
      * @param onProgress called when {@link #advance} can take its next step
      */
-    LeaderCatchUp(PartitionTier tier, int leaderEpoch, Runnable onProgress) {
+    LeaderCatchUp(PartitionTier tier, int leaderEpoch, boolean mayHaveLostRecords, Runnable onProgress) {
         this.tier = tier;
         this.log = tier.log;
         this.leaderEpoch = leaderEpoch;
+        this.mayHaveLostRecords = mayHaveLostRecords;
         this.onProgress = onProgress;
         this.steps = new TaskSteps(tier.context, "lead " + log.partition() + " before the end of its uploads is known");
     }
 
-    void start(boolean mayHaveLostRecords) {
+    void start() {
         if (mayHaveLostRecords) {
             search();
             return;
@@ -108,10 +110,13 @@ final class LeaderCatchUp {
     }
 
     private void search() {
+        int generation = tier.context.check.generation();
         StoredManifest.read(tier.objects, steps, stored -> {
             PartitionManifest valid = stored.valid(tier.turnOffEpoch());
             new SegmentSearch(tier, steps, valid, described, found -> tier.context.check.confirm(steps, isPassed -> {
-                if (tier.context.check.hasAllUploads()) {
+                if (generation != tier.context.check.generation()) {
+                    search();
+                } else if (tier.context.check.hasAllUploads()) {
                     onFound(valid, found);
                 } else {
                     steps.retryQuietly(new StoreError(StoreError.Kind.REJECTED, tier.context.store.url(),
@@ -132,9 +137,17 @@ final class LeaderCatchUp {
             continueWith(State.DONE);
         } else if (uploadedEndOffset == log.logEndOffset()) {
             readLast(uploaded, log.tiers().lacksProducers() ? State.INSTALLING : State.DONE);
+        } else if (!mayHaveLostRecords && isOnlyInManifest(uploaded, found.listing())) {
+            continueWith(State.DONE);
         } else {
             readLast(uploaded, isVerified(uploaded, found.listing()) ? State.RESTARTING : State.SETTING_ASIDE);
         }
+    }
+
+    /** Whether no object confirms the records after the log's end. The manifest may be from a clone's store. */
+    private boolean isOnlyInManifest(RemoteSegments uploaded, List<ListedObject> listing) {
+        List<RemoteSegment> later = uploaded.between(log.logEndOffset(), uploadedEndOffset);
+        return !later.isEmpty() && tier.objects.findBroken(later, listing).size() == later.size();
     }
 
     /** Whether the store has all local records in verified objects. */

@@ -103,18 +103,34 @@ final class LocalRetention {
             return;
         }
         List<RemoteSegment> needed = requireNonNull(uploaded).between(tier.log.logStartOffset(), endOffset);
+        int generation = tier.context.check.generation();
         tier.objects.list(needed.get(0).baseOffset(), endOffset, steps.then(listing -> {
             steps.succeeded();
             long intactEnd = Math.min(endOffset, firstBrokenOffset(needed, listing));
             RemoteSegment next = tier.objects.findUnverified(needed, listing).stream()
                     .filter(segment -> segment.baseOffset() < intactEnd).findFirst().orElse(null);
-            deleteBelow(deletableEnd(uploaded, next == null ? intactEnd : next.baseOffset()), uploaded);
             if (next == null) {
-                end();
+                deleteAfterCheck(uploaded, intactEnd, generation, this::end);
             } else {
-                verify(next);
+                deleteAfterCheck(uploaded, next.baseOffset(), generation, () -> verify(next));
             }
         }, error -> steps.retry(error, this::end)));
+    }
+
+    /** A copy may have replaced the store since its last check. The listed objects would then be only in that copy. */
+    private void deleteAfterCheck(RemoteSegments uploaded, long maxOffset, int generation, Runnable next) {
+        if (!mayDeleteBelow(deletableEnd(uploaded, maxOffset))) {
+            next.run();
+            return;
+        }
+        tier.context.check.confirm(steps, isPassed -> {
+            if (isPassed && generation == tier.context.check.generation()) {
+                deleteBelow(deletableEnd(uploaded, maxOffset), uploaded);
+                next.run();
+            } else {
+                end();
+            }
+        });
     }
 
     private void verify(RemoteSegment segment) {

@@ -15,6 +15,7 @@ import dev.seedlog.tier.bucket.RemoteSegments;
 import dev.seedlog.tier.bucket.SegmentName;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,8 @@ final class ManifestOwner {
     /** The stored manifest after it was fitted to the log; null until then, and while a later leader has it. */
     private @Nullable PartitionManifest current;
     private PutCondition unchanged = PutCondition.IF_ABSENT;
+    /** The {@linkplain StoreCheck#generation generation} of the store when the last read began. */
+    private int readGeneration;
     private @Nullable RemoteSegments pending;
     private Deletion deletion = new Deletion(0, "");
 
@@ -149,6 +152,7 @@ final class ManifestOwner {
     }
 
     private void read() {
+        readGeneration = tier.context.check.generation();
         StoredManifest.read(tier.objects, steps, this::onRead);
     }
 
@@ -170,8 +174,19 @@ final class ManifestOwner {
             rebuild(stored, agreed);
         } else {
             serve(agreed);
-            tier.context.check.confirm(steps, isPassed -> claim(stored, isPassed));
+            confirmRead(isPassed -> claim(stored, isPassed));
         }
+    }
+
+    /** Checks the store after a read, and reads again if a wrong one may have responded. */
+    private void confirmRead(Consumer<Boolean> onResult) {
+        tier.context.check.confirm(steps, isPassed -> {
+            if (readGeneration == tier.context.check.generation()) {
+                onResult.accept(isPassed);
+            } else {
+                read();
+            }
+        });
     }
 
     private boolean hasGap(PartitionManifest manifest) {
@@ -196,7 +211,7 @@ final class ManifestOwner {
                         tier.objects.url() + "/" + BucketLayout.RESTORED,
                         "the topic waits for it; run seedlog tier restore again if that was interrupted"), this::read);
             } else {
-                tier.context.check.confirm(steps, isPassed -> {
+                confirmRead(isPassed -> {
                     serve(new ManifestRebuild(tier, stored, agreed, found).toManifest(isPassed));
                     claim(stored, isPassed);
                 });

@@ -105,8 +105,9 @@ final class PartitionTier implements RemoteLog {
             if (elected.leaderEpoch() == 0 || logEnd == LogEnd.REPLICATED && !isUnclean) {
                 return true;
             }
-            catchUp = new LeaderCatchUp(this, elected.leaderEpoch(), onProgress);
-            catchUp.start(isUnclean || logEnd == LogEnd.LOST || log.logEndOffset() <= restoredOffset());
+            catchUp = new LeaderCatchUp(this, elected.leaderEpoch(),
+                    isUnclean || logEnd == LogEnd.LOST || log.logEndOffset() <= restoredOffset(), onProgress);
+            catchUp.start();
         }
         return catchUp.advance();
     }
@@ -358,7 +359,8 @@ final class PartitionTier implements RemoteLog {
     @Override
     public List<EpochEntry> epochs() {
         RemoteSegments loaded = loadedSegments();
-        return loaded == null ? List.of() : loaded.epochs();
+        // A gap may hide whole epochs. A consumer of one of them would seem to have diverged, and be sent back.
+        return loaded == null ? List.of() : loaded.afterGapsBelow(log.logStartOffset()).epochs();
     }
 
     @Override

@@ -59,6 +59,8 @@ final class StoreCheck {
     private Access access = Access.DOUBTFUL;
     private boolean isRunning;
     private long nextProbeNanos;
+    private StoreIdentity.Match lastMatch = StoreIdentity.Match.CURRENT;
+    private int generation;
     private List<StoreStamp> stamps = List.of();
     private String problem = "";
     private String adoptionCode = "";
@@ -90,6 +92,14 @@ final class StoreCheck {
     /** The value with which an operator can accept the store as it is now; empty if that is no remedy. */
     String adoptionCode() {
         return adoptionCode;
+    }
+
+    /**
+     * Rises when the right store replaces a wrong one. A search that has begun in an earlier generation may have missed
+     * objects, although the check after it passes.
+     */
+    int generation() {
+        return generation;
     }
 
     /** The stamps in the last listing, the oldest first. */
@@ -135,6 +145,10 @@ final class StoreCheck {
     }
 
     private void onCompared(StoreIdentity.Match match) {
+        if (lastMatch == StoreIdentity.Match.STORE_BEHIND && match != lastMatch) {
+            generation++;
+        }
+        lastMatch = match;
         access = switch (match) {
             case CURRENT -> isPassed() ? Access.WRITE : Access.READ;
             case UNSTAMPED -> access;

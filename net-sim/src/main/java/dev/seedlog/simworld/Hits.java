@@ -55,7 +55,9 @@ public final class Hits {
         /** A request to the object store was late, or its response was lost. */
         STORE_DELAYED,
         /** The object store returned other bytes than it has. */
-        STORE_MISREAD
+        STORE_MISREAD,
+        /** A request went to another object store than that of the world. */
+        STORE_MISTAKEN
     }
 
     private final long[] counts = new long[Kind.values().length];

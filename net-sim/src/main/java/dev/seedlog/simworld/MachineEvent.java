@@ -85,6 +85,14 @@ public sealed interface MachineEvent extends Event {
         }
     }
 
+    /** This node finds other objects at the URL of its store. */
+    record WrongStore(boolean isEmpty, long durationMs) implements MachineEvent, Summarized {
+        @Override
+        public String summary() {
+            return "object store: " + (isEmpty ? "an empty one" : "an earlier copy") + " for " + durationMs + " ms";
+        }
+    }
+
     /** A fault has changed, removed or restored an object of a partition. */
     record ObjectChanged(Subject subject, String url, String effect) implements MachineEvent, Summarized {
         @Override

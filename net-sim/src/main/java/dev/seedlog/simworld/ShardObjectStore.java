@@ -47,8 +47,9 @@ final class ShardObjectStore implements ObjectStore {
     @Override
     public void put(String key, BufferSlice content, PutCondition condition, StoreDone<String> done) {
         send(RequestKind.PUT, key, done, exchange -> {
-            if (holds(condition, store.find(exchange.url())) || exchange.isHitBy(StoreFault.IGNORED_CONDITION)) {
-                exchange.succeed(store.writeFor(node, exchange.url(), content.toByteArray()));
+            if (holds(condition, exchange.view().find(exchange.url()))
+                    || exchange.isHitBy(StoreFault.IGNORED_CONDITION)) {
+                exchange.succeed(exchange.view().writeFor(node, exchange.url(), content.toByteArray()));
             } else {
                 exchange.fail(StoreError.Kind.CONDITION_FAILED, "the object is not in the expected state");
             }
@@ -71,7 +72,7 @@ final class ShardObjectStore implements ObjectStore {
     @Override
     public void abortUploads(String prefix, StoreDone<@Nullable Void> done) {
         send(RequestKind.ABORT, prefix, StoreDone.withoutResult(done), exchange -> {
-            store.abortUploads(exchange.url());
+            exchange.view().abortUploads(exchange.url());
             exchange.succeed(true);
         });
     }
@@ -82,7 +83,7 @@ final class ShardObjectStore implements ObjectStore {
             throw new IllegalArgumentException("cannot get " + maxBytes + " bytes at " + position + " of " + key);
         }
         send(RequestKind.GET, key, done, exchange -> {
-            StoredObject object = store.find(exchange.url());
+            StoredObject object = exchange.view().find(exchange.url());
             if (object == null) {
                 exchange.fail(StoreError.Kind.NOT_FOUND, "there is no such object");
                 return;
@@ -116,7 +117,8 @@ final class ShardObjectStore implements ObjectStore {
     @Override
     public void list(String prefix, String afterKey, StoreDone<List<ListedObject>> done) {
         int keyStart = urlOf("").length();
-        send(RequestKind.LIST, prefix, done, exchange -> exchange.succeed(store.below(exchange.url(), urlOf(afterKey))
+        send(RequestKind.LIST, prefix, done, exchange -> exchange.succeed(exchange.view()
+                .below(exchange.url(), urlOf(afterKey))
                 .map(entry -> new ListedObject(entry.getKey().substring(keyStart), entry.getValue().content().length))
                 .filter(object -> ObjectKeys.isValid(object.key())).limit(MAX_PAGE_OBJECTS).toList()));
     }
@@ -124,7 +126,7 @@ final class ShardObjectStore implements ObjectStore {
     @Override
     public void delete(String key, StoreDone<@Nullable Void> done) {
         send(RequestKind.DELETE, key, StoreDone.withoutResult(done), exchange -> {
-            store.deleteFor(node, exchange.url());
+            exchange.view().deleteFor(node, exchange.url());
             exchange.succeed(true);
         });
     }
@@ -189,12 +191,12 @@ final class ShardObjectStore implements ObjectStore {
 
         private void sendPart(RequestKind kind, BufferSlice part, StoreDone<Boolean> done) {
             send(kind, key, done, exchange -> {
-                if (!store.addPart(parts, part.toByteArray())) {
+                if (!exchange.view().addPart(parts, part.toByteArray())) {
                     exchange.fail(StoreError.Kind.NOT_FOUND, "the upload was aborted");
                     return;
                 }
                 if (kind == RequestKind.COMPLETE) {
-                    store.completeFor(node, parts);
+                    exchange.view().completeFor(node, parts);
                 }
                 exchange.succeed(true);
             });
@@ -206,7 +208,7 @@ final class ShardObjectStore implements ObjectStore {
             isAborted = true;
             if (hasParts) {
                 send(RequestKind.ABORT, key, StoreDone.of(result -> {}, error -> {}), exchange -> {
-                    store.abort(parts);
+                    exchange.view().abort(parts);
                     exchange.succeed(true);
                 });
             }

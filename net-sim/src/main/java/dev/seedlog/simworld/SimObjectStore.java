@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The public methods are for tests and oracles. They act at once, without faults, and observers do not see them.
  * Faults of the {@link SimNetwork} do not affect the store.
+ *
+ * <p>A machine can {@linkplain #mount mount} another store, and then finds other objects at the same URLs. Its requests
+ * still have the faults of this store, but only the observers of the other one see their effects.
  */
 public final class SimObjectStore {
     /** The smallest part of an upload. It is small, so that small segments have several parts. */
@@ -68,6 +72,7 @@ public final class SimObjectStore {
     private final List<StoreObserver> observers = new ArrayList<>();
     private final StoreFaults faultsOfAll = new StoreFaults();
     private final Map<String, StoreFaults> faultsByHost = new TreeMap<>();
+    private final Map<String, SimObjectStore> viewsByHost = new TreeMap<>();
     private final long[] requests = new long[RequestKind.values().length];
     private final long[] hits = new long[StoreFault.values().length];
     private int pendingWrites;
@@ -91,6 +96,34 @@ public final class SimObjectStore {
     public void clearFaults() {
         faultsOfAll.clear();
         faultsByHost.values().forEach(StoreFaults::clear);
+    }
+
+    /** Another store without objects. */
+    public SimObjectStore emptyCopy() {
+        return new SimObjectStore(context);
+    }
+
+    /** Another store with the present objects. */
+    public SimObjectStore copy() {
+        return copy(url -> true);
+    }
+
+    /** Another store with the present objects at some URLs. */
+    public SimObjectStore copy(Predicate<String> isCopied) {
+        SimObjectStore copy = emptyCopy();
+        copy.objects.putAll(objects);
+        copy.objects.keySet().removeIf(isCopied.negate());
+        return copy;
+    }
+
+    /** Sends a machine's further requests to another store, which may be that of another world. */
+    public void mount(String host, SimObjectStore view) {
+        viewsByHost.put(host, view);
+    }
+
+    /** Sends a machine's further requests to this store again. */
+    public void unmount(String host) {
+        viewsByHost.remove(host);
     }
 
     /** Adds an observer. */
@@ -187,6 +220,15 @@ public final class SimObjectStore {
         return random;
     }
 
+    /** The store that gets a request which a machine sends now. */
+    SimObjectStore route(String host) {
+        SimObjectStore view = viewsByHost.getOrDefault(host, this);
+        if (view != this) {
+            context.hits().hit(Hits.Kind.STORE_MISTAKEN);
+        }
+        return view;
+    }
+
     /** Decides whether a fault hits a request. Returns the faults that have caused the hit, or null. */
     @Nullable StoreFaults drawFault(StoreFault fault, String host, String url) {
         for (StoreFaults faults : List.of(faults(host), faultsOfAll)) {
@@ -233,9 +275,9 @@ public final class SimObjectStore {
         }
     }
 
-    /** Adds a part to an upload. Returns false if the upload was aborted. */
+    /** Adds a part to an upload. Returns false if the upload was aborted, or has begun in another store. */
     boolean addPart(Parts upload, byte[] part) {
-        if (upload.isAborted) {
+        if (upload.isAborted || !upload.received.isEmpty() && !uploads.contains(upload)) {
             return false;
         }
         if (upload.received.isEmpty()) {

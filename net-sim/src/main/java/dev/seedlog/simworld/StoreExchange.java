@@ -19,6 +19,7 @@ final class StoreExchange<T> {
     private static final long MAX_LATENCY_NANOS = 10_000_000;
 
     private final SimObjectStore store;
+    private final SimObjectStore view;
     private final SimContext context;
     private final RandomSource random;
     private final NetworkIo io;
@@ -30,12 +31,18 @@ final class StoreExchange<T> {
 
     StoreExchange(SimObjectStore store, NetworkIo io, RequestKind kind, String url, StoreDone<T> done) {
         this.store = store;
+        this.view = store.route(io.process().machine().host());
         this.context = store.context();
         this.random = store.random();
         this.io = io;
         this.kind = kind;
         this.url = url;
         this.done = done;
+    }
+
+    /** The store whose objects the request reads and writes. */
+    SimObjectStore view() {
+        return view;
     }
 
     String url() {

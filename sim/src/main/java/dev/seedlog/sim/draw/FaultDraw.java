@@ -99,7 +99,7 @@ public final class FaultDraw {
             case KILL, POWER_CUT, CLEAN_RESTART, LOST_DISK -> 1 + random.nextInt(maxDownMs);
             case CARELESS_OPERATOR -> maxDownMs;
             // Long durations are as likely as short ones, because old records and the store are rarely used.
-            case BIT_ROT, MISDIRECTED_WRITE, STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, DAMAGED_OBJECT ->
+            case BIT_ROT, MISDIRECTED_WRITE, STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, DAMAGED_OBJECT, WRONG_STORE ->
                     1 + random.nextInt(kind.maxDurationMs());
             default -> kind.hasDuration() ? mostlyShortMs(random, kind.maxDurationMs()) : 0;
         };

@@ -85,7 +85,9 @@ public enum FaultKind {
     /** Responses of the object store have a flipped bit, or lack their end. */
     BAD_STORE_READ("bad-store-read", Hits.Kind.STORE_MISREAD, Scope.BROKER, 10_000),
     /** A manifest is deleted or damaged, or an object whose records the leader still has. */
-    DAMAGED_OBJECT("damaged-object", null, Scope.BROKER, 12_000);
+    DAMAGED_OBJECT("damaged-object", null, Scope.BROKER, 12_000),
+    /** One broker or all restart with an empty store, or with an earlier copy. */
+    WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000);
 
     /** The targets among which the faults of a kind are drawn. */
     enum Scope {
@@ -175,7 +177,8 @@ public enum FaultKind {
 
     /** Whether it needs tiered storage. */
     public boolean isOfStore() {
-        return this == STORE_OUTAGE || this == SLOW_STORE || this == BAD_STORE_READ || this == DAMAGED_OBJECT;
+        return this == STORE_OUTAGE || this == SLOW_STORE || this == BAD_STORE_READ || this == DAMAGED_OBJECT
+                || this == WRONG_STORE;
     }
 
     /** The kind with this name. */

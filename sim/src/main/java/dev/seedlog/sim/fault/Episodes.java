@@ -112,7 +112,7 @@ public final class Episodes {
             case SLOW_DISK, STUCK_DISK -> "the node flushed nothing";
             case READ_ERROR, WRITE_ERROR, FLUSH_ERROR, FULL_DISK -> "no disk operation failed";
             case BIT_ROT, MISDIRECTED_WRITE -> "the node did not read the damaged bytes";
-            case STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ -> "it hit no request to the object store";
+            case STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, WRONG_STORE -> "it hit no request to the object store";
             case RARE_PATHS -> "no node took this path";
             default -> "no process noticed it";
         });

@@ -49,6 +49,7 @@ public final class Nemesis {
     private final CarelessOperator careless;
     private final NetworkFaults network;
     private final ObjectStoreFaults store;
+    private final WrongStores wrongStores;
     private final ObjectDamage objectDamage;
     private final LeaderFaults leaders;
     private final QuorumFaults quorum;
@@ -78,6 +79,7 @@ public final class Nemesis {
         this.clientKills = new ClientKills(site, clients.killable());
         this.careless = new CarelessOperator(site, cluster, nodes, machines);
         this.network = new NetworkFaults(site);
+        this.wrongStores = new WrongStores(site, cluster, machine -> node(machine).operator().restart());
         this.store = new ObjectStoreFaults(site, cluster);
         this.objectDamage = new ObjectDamage(site, cluster, recorder);
         TargetedFaults steps = new TargetedFaults(site, cluster, nodes, machines);
@@ -169,6 +171,7 @@ public final class Nemesis {
             case STORE_OUTAGE -> store.fail(machine, nanos, random);
             case SLOW_STORE -> store.delay(machine, nanos, random);
             case BAD_STORE_READ -> store.damageReads(machine, nanos, random);
+            case WRONG_STORE -> wrongStores.mount(server(machine), nanos, random);
             case DAMAGED_OBJECT -> objectDamage.damage(server(machine), nanos, random);
             case FAILOVER_CHAIN -> leaders.chain((Target.Leader) fault.target(), random);
             case ISOLATED_LEADER -> leaders.isolate((Target.Leader) fault.target(), random);

@@ -44,7 +44,8 @@ enum FaultBug {
     STORE_OUTAGE(FaultKind.STORE_OUTAGE, SingleFaultBug.STORE_REQUEST_ABANDONED),
     SLOW_STORE(FaultKind.SLOW_STORE, SingleFaultBug.LATE_MANIFEST_WINS),
     BAD_STORE_READ(FaultKind.BAD_STORE_READ, SingleFaultBug.ONE_BAD_READ_BELIEVED),
-    DAMAGED_OBJECT(FaultKind.DAMAGED_OBJECT, SingleFaultBug.REBUILT_WITHOUT_INDEXES);
+    DAMAGED_OBJECT(FaultKind.DAMAGED_OBJECT, SingleFaultBug.REBUILT_WITHOUT_INDEXES),
+    WRONG_STORE(FaultKind.WRONG_STORE, SingleFaultBug.EARLIER_STORE_BELIEVED);
 
     private final FaultKind kind;
     private final SingleFaultBug bug;

@@ -95,6 +95,19 @@ final class PlantedTieringBugs {
         }
     }
 
+    /** An empty store and an earlier copy seem to be the cluster's own. */
+    static final class NeverBehind {
+        private NeverBehind() {
+        }
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) StoreIdentity.Match match) {
+            if (match == StoreIdentity.Match.STORE_BEHIND) {
+                match = StoreIdentity.Match.CURRENT;
+            }
+        }
+    }
+
     /** The snapshot is empty. */
     static final class NoProducers {
         private NoProducers() {

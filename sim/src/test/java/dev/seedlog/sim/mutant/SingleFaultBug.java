@@ -60,6 +60,8 @@ enum SingleFaultBug {
     ONE_BAD_READ_BELIEVED(Bug.in("tier.DamagedReads", "confirms/1", PlantedBugs.Always.class)),
     /** A rebuilt manifest lists none of the uploaded segments. */
     REBUILT_WITHOUT_INDEXES(Bug.in("tier.SegmentSearch", "add/1", PlantedBugs.Nothing.class)),
+    /** A store that lacks the cluster's last stamp counts as its own. */
+    EARLIER_STORE_BELIEVED(Bug.in("metadata.StoreIdentity", "compare/2", PlantedTieringBugs.NeverBehind.class)),
     /** A follower truncates its log to its own high watermark, not to where it diverges from the leader's (KIP-101). */
     CUT_TO_HIGH_WATERMARK(ClusterBug.CUT_TO_HIGH_WATERMARK.bug()),
     /** A leader acknowledges with fewer in-sync replicas than min.insync.replicas. */

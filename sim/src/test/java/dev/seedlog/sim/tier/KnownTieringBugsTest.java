@@ -240,7 +240,7 @@ class KnownTieringBugsTest {
             electUncleanlyBeside(t, earlier);
             t.acknowledged.clear();
             t.produce(40).store.clearFaults();
-            t.awaitUploaded(40).expectReadsFrom(5);
+            t.awaitUploaded(40).awaitLocalStart(40).expectReadsFrom(5);
         }
     }
 

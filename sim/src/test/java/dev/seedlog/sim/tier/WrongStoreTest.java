@@ -12,6 +12,8 @@ import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.metadata.StoreStamp;
 import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.simworld.SimObjectStore;
+import dev.seedlog.simworld.StoreFault;
 import dev.seedlog.tier.bucket.BucketLayout;
 import dev.seedlog.wire.ErrorCode;
 import java.net.URL;
@@ -74,6 +76,23 @@ class WrongStoreTest {
     }
 
     @Test
+    void aConsumerWhoseEpochIsInAGapHasNotDiverged() {
+        try (var t = TieredTopic.on(1)) {
+            SimObjectStore earlier = t.produce(15).awaitLocalStart(10).store.copy();
+            SimulatedNode broker = t.leader().restart();
+            int missingEpoch = t.produce(5).listOffset(RecordCalls.LATEST, 0).leaderEpoch();
+            broker.restart();
+            t.produce(5).awaitLocalStart(20).runFor(6_000);
+
+            t.store.mount(broker.stop().host(), earlier);
+            broker.start().awaitServing();
+            t.awaitProblem("the store lacks some of its records");
+            assertEquals(-1, t.fetchAfter(missingEpoch, 20).divergingEpoch().endOffset());
+            t.store.unmount(broker.host());
+        }
+    }
+
+    @Test
     void anAdoptionWorksOnce() {
         try (var t = TieredTopic.on(1)) {
             Map<String, byte[]> lost = loseLastUpload(t);
@@ -128,6 +147,41 @@ class WrongStoreTest {
 
             t.restore(LOCATION, mounted);
             t.awaitLocalStart(40).expectReadsFrom(0);
+        }
+    }
+
+    @Test
+    void aSearchInAMissingMountDoesNotCountAfterTheMountReturns() {
+        try (var t = TieredTopic.on(1)) {
+            SimulatedNode broker = t.produce(25).awaitLocalStart(20).leader().loseDisk();
+            t.store.mount(broker.host(), t.store.emptyCopy());
+            broker.start().awaitServing();
+            t.awaitProblem("it is not the cluster's store").runFor(3_000);
+            // A delay without a duration marks the moment at which the next search begins.
+            t.fail(StoreFault.DELAY).maxDelay(1).where(t.url(BucketLayout.MANIFEST)::equals);
+            t.cluster.stepUntil(() -> t.store.hits(StoreFault.DELAY) > 0);
+            t.runFor(45);
+
+            t.store.unmount(broker.host());
+            assertEquals(20, t.offset(RecordCalls.LATEST));
+        }
+    }
+
+    @Test
+    void aCopyThatAppearsBetweenTwoChecksTakesNoLocalSegment() {
+        try (var t = TieredTopic.on(1)) {
+            t.cluster.allowDamagedObjects(NAME);
+            SimObjectStore earlier = t.produce(15).awaitLocalStart(10).store.copy();
+            long stamps = t.hits("tier.store.stamped");
+            t.cluster.awaitUntil(() -> t.hits("tier.store.stamped") > stamps);
+            t.runFor(500);
+
+            t.store.mount(t.leader().host(), earlier);
+            t.produce(10).awaitProblem("an earlier copy");
+            assertEquals(List.of(10L, 20L), t.localSegments(t.leader()));
+
+            t.store.unmount(t.leader().host());
+            t.awaitLocalStart(20).expectReadsFrom(0);
         }
     }
 
