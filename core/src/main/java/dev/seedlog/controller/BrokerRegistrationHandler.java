@@ -70,7 +70,7 @@ public final class BrokerRegistrationHandler {
         BrokerImage existing = image.cluster().broker(request.brokerId());
         boolean sameProcess = existing != null && existing.incarnationId().equals(request.incarnationId());
         if (existing != null && !sameProcess && sessions.isAlive(existing, at.nowNanos())
-                && !hasItsDirectories(request, existing)) {
+                && !(hasItsDirectories(request, existing) && hasItsHost(request, existing))) {
             throw new RejectedException(ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                     "Another broker is registered with id " + request.brokerId() + ", and alive.");
         }
@@ -147,6 +147,14 @@ public final class BrokerRegistrationHandler {
      */
     private static boolean hasItsDirectories(BrokerRegistrationRequest request, BrokerImage existing) {
         return !existing.logDirs().isEmpty() && request.logDirs().containsAll(existing.logDirs());
+    }
+
+    /** A copy of the directories has the same ids, so their locks prove nothing about a process on another host. */
+    private static boolean hasItsHost(BrokerRegistrationRequest request, BrokerImage existing) {
+        return request.listeners().stream().allMatch(listener -> {
+            BrokerEndpoint registered = existing.endpoint(listener.name());
+            return registered == null || registered.host().equals(listener.host());
+        });
     }
 
     private void requireDirectories(BrokerRegistrationRequest request) {

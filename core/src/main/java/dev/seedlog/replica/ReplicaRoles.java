@@ -1,6 +1,9 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.log.BatchPosition;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.replica.follower.FollowerReads;
@@ -89,6 +92,12 @@ final class ReplicaRoles {
             return;
         }
         end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        if (hasLaterBatches(replica.requireLog(), partition.leaderEpoch())) {
+            // A leader would take these batches for damage, and its followers would truncate them.
+            replica.requireLog().probes().report(LOG, new ReplicaEvent.AheadOfMetadata(replica.name(),
+                    replica.requireLog().leaderEpochs().latestEpoch(), partition.leaderEpoch()));
+            return;
+        }
         if (!replica.requireLog().isAppendable() || replica.shouldResign(brokerId, context.brokers())
                 || !listeners.stream().allMatch(listener -> listener.prepareToLead(replica))) {
             // A truncation must be durable before the log gets new records. A damaged log leads only as a last resort.
@@ -99,6 +108,23 @@ final class ReplicaRoles {
                 partition.leaderEpoch(), replica.requireLog().extent()));
         replica.lead(new PartitionLeader(replica.requireLog(), partition, configs.settings(replica.topic()), context));
         listeners.forEach(listener -> listener.onLeading(replica));
+    }
+
+    /** Whether several batches are of a later epoch. No checksum covers an epoch, so one alone may be a flipped bit. */
+    private static boolean hasLaterBatches(PartitionLog log, int leaderEpoch) {
+        if (log.leaderEpochs().epochOf(log.logEndOffset() - 1) <= leaderEpoch) {
+            return false;
+        }
+        try {
+            BatchPosition last = log.batchAt(log.logEndOffset() - 1);
+            if (last != null) {
+                last.region().release();
+            }
+            return last != null && log.leaderEpochs().epochOf(last.baseOffset() - 1) > leaderEpoch;
+        } catch (CorruptFileException | LogDirectoryOffline e) {
+            // A repair or the directory's listener ends this role.
+            return false;
+        }
     }
 
     /** The replica's log has changed: its leader checks the high watermark and the waiting requests. */

@@ -195,6 +195,14 @@ class BrokerRegistrationHandlerTest {
     }
 
     @Test
+    void aCloneOnAnotherHostDoesNotReplaceALiveBroker() {
+        cluster.start(5);
+        var elsewhere = BrokerRegistrationRequest.Listener.builder().name("PLAINTEXT").host("clone").port(9092).build();
+        assertEquals(ErrorCode.DUPLICATE_BROKER_REGISTRATION,
+                rejected(cluster.registration(5, 99).listeners(List.of(elsewhere))));
+    }
+
+    @Test
     void aProcessThatLocksAllLogDirectoriesReplacesTheRegisteredOneAtOnce() {
         long dead = cluster.start(5);
         long epoch = cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 99).build()).brokerEpoch();

@@ -67,6 +67,17 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
+    /** An elected replica has records of a leader epoch that the metadata has not reached. */
+    record AheadOfMetadata(TopicPartition partition, int logEpoch, int leaderEpoch) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Partition {}: not served, because its log has records of leader epoch {}, and this broker is"
+                    + " elected in epoch {}. The metadata is probably an earlier copy. Stop all nodes, and raise its"
+                    + " epochs with 'seedlog recover'; see specs/guides/repair.md, \"A lost quorum\"", partition,
+                    logEpoch, leaderEpoch);
+        }
+    }
+
     /** A new replica has the log of an earlier assignment. */
     record FoundOutdatedLog(TopicPartition partition, LogExtent log) implements ReplicaEvent, WithExtent {
         @Override

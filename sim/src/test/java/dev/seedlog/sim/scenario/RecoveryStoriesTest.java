@@ -55,6 +55,25 @@ class RecoveryStoriesTest {
         return t.metadataLogOf(t.node(1)).backUp();
     }
 
+    @Test
+    void aLogThatIsNewerThanRestoredMetadataLeadsOnlyAfterARecovery() {
+        try (var t = withOrders(simulated(1).roles("controller", "broker"), 2)) {
+            var restores = t.nodes().stream().map(node -> node.disk().backUp("/data/__cluster_metadata-0")).toList();
+            t.node(2).restart().restart().restart();
+            t.producer().send(1).expectAcked(1);
+            t.producer().send(1).expectAcked(1);
+            t.nodes().forEach(SimulatedNode::kill);
+            restores.forEach(Runnable::run);
+            t.cluster().oracle().beforeQuorumRecovery(0);
+
+            start(t, 1, 2);
+            assertEquals(0, t.runFor(2_000).node(2).metric("kafka.server:type=ReplicaManager,name=LeaderCount"));
+
+            start(t.recoverQuorumFrom(backUp(t)), 1, 2);
+            t.consumer().expectReadsExactly(12);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 4.1, false", "2, 4.1, true", "3, 3.5, false"})
     void theReplicaThatReturnsLastHasTheMostRecords(long seed, String release, boolean uncleanElections) {
