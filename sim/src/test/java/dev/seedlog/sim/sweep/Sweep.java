@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -32,11 +33,19 @@ public final class Sweep {
         List<SweepCase> cases = arguments.length == 0 ? select(all, Long.getLong("seedlog.sweep.seed", 1))
                 : all.stream().filter(each -> each.matches(arguments[0])).toList();
         System.err.println(cases.size() + " of " + all.size() + " cases");
-        Map<SweepCase, String> outcomes = new ConcurrentHashMap<>();
+        Map<SweepCase, String> outcomes = runOrExit(cases, SweepRun::outcomeOf);
+        if (arguments.length == 0) {
+            System.out.print(SweepTable.of(outcomes, all.size()));
+        }
+    }
+
+    /** Prints a line for each case, and returns the outcomes. Exits with 1 in the end if a case has failed. */
+    static <C> Map<C, String> runOrExit(List<C> cases, Function<C, String> run) {
+        Map<C, String> outcomes = new ConcurrentHashMap<>();
         AtomicInteger next = new AtomicInteger();
         cases.parallelStream().map(any -> cases.get(next.getAndIncrement())).forEach(each -> {
             try {
-                outcomes.put(each, SweepRun.outcomeOf(each));
+                outcomes.put(each, run.apply(each));
                 System.err.println("ok " + each + ": " + outcomes.get(each));
             } catch (AssertionError | RuntimeException e) {
                 String why = e.toString().lines().limit(cases.size() == 1 ? Long.MAX_VALUE : 2)
@@ -48,8 +57,6 @@ public final class Sweep {
             System.err.println(cases.size() - outcomes.size() + " cases have failed");
             System.exit(1);
         }
-        if (arguments.length == 0) {
-            System.out.print(SweepTable.of(outcomes, all.size()));
-        }
+        return outcomes;
     }
 }

@@ -131,12 +131,8 @@ final class SweepClient {
                 .transactional(true);
         long firstTimestampMs = lastTimestampMs + 1;
         keys.forEach(key -> builder.append(++lastTimestampMs, bytes(key), bytes("value of " + key)));
-        var partition = ProduceRequest.PartitionProduceData.builder()
-                .records(Payload.of(BufferSlice.of(builder.build().toByteArray()))).build();
-        var request = ProduceRequest.builder().transactionalId(TRANSACTIONAL_ID).acks((short) -1)
-                .timeoutMs(PRODUCE_TIMEOUT_MS).topicData(List.of(ProduceRequest.TopicProduceData.builder().name(topic)
-                        .partitionData(List.of(partition)).build()))
-                .build();
+        var request =
+                produceRequest(topic, builder).transactionalId(TRANSACTIONAL_ID).timeoutMs(PRODUCE_TIMEOUT_MS).build();
         long baseOffset = call(topic, Api.PRODUCE, 11, request, ProduceResponse::read,
                 response -> response.responses().get(0).partitionResponses().get(0).errorCode())
                 .responses().get(0).partitionResponses().get(0).baseOffset();
@@ -145,18 +141,35 @@ final class SweepClient {
                 .toList();
     }
 
-    private static BufferSlice bytes(String text) {
+    static ProduceRequest.Builder produceRequest(String topic, BatchBuilder batch) {
+        var partition = ProduceRequest.PartitionProduceData.builder()
+                .records(Payload.of(BufferSlice.of(batch.build().toByteArray()))).build();
+        return ProduceRequest.builder().acks((short) -1).topicData(
+                List.of(ProduceRequest.TopicProduceData.builder().name(topic).partitionData(List.of(partition))
+                        .build()));
+    }
+
+    static ListOffsetsRequest.Builder offsetRequest(String topic, long timestampMs) {
+        var partition =
+                ListOffsetsRequest.ListOffsetsPartition.builder().currentLeaderEpoch(-1).timestamp(timestampMs).build();
+        return ListOffsetsRequest.builder().replicaId(-1).topics(List.of(
+                ListOffsetsRequest.ListOffsetsTopic.builder().name(topic).partitions(List.of(partition)).build()));
+    }
+
+    static FetchRequest fetchRequest(String topic, long offset, int maxBytes) {
+        var partition = FetchRequest.FetchPartition.builder().fetchOffset(offset).currentLeaderEpoch(-1)
+                .lastFetchedEpoch(-1).partitionMaxBytes(maxBytes).build();
+        return FetchRequest.builder().maxBytes(FETCH_BYTES).isolationLevel(READ_COMMITTED).topics(List.of(
+                FetchRequest.FetchTopic.builder().topic(topic).partitions(List.of(partition)).build())).build();
+    }
+
+    static BufferSlice bytes(String text) {
         return BufferSlice.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The offset for a timestamp, or for {@link RecordCalls#EARLIEST} or {@link RecordCalls#LATEST}. */
     long offsetOf(String topic, long timestampMs, boolean committedOnly) {
-        var request = ListOffsetsRequest.builder().replicaId(-1).isolationLevel(committedOnly ? READ_COMMITTED : 0)
-                .topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name(topic).partitions(List.of(
-                        ListOffsetsRequest.ListOffsetsPartition.builder().currentLeaderEpoch(-1).timestamp(timestampMs)
-                                .build()))
-                        .build()))
-                .build();
+        var request = offsetRequest(topic, timestampMs).isolationLevel(committedOnly ? READ_COMMITTED : 0).build();
         return call(topic, Api.LIST_OFFSETS, 7, request, ListOffsetsResponse::read,
                 response -> response.topics().get(0).partitions().get(0).errorCode())
                 .topics().get(0).partitions().get(0).offset();
@@ -164,10 +177,7 @@ final class SweepClient {
 
     /** Fetches the first batch from an offset on, once, as a consumer of committed records does. */
     Fetched fetch(WireClient client, String topic, long offset) {
-        var partition = FetchRequest.FetchPartition.builder().fetchOffset(offset).currentLeaderEpoch(-1)
-                .lastFetchedEpoch(-1).partitionMaxBytes(1).build();
-        var request = FetchRequest.builder().maxBytes(FETCH_BYTES).isolationLevel(READ_COMMITTED).topics(List.of(
-                FetchRequest.FetchTopic.builder().topic(topic).partitions(List.of(partition)).build())).build();
+        var request = fetchRequest(topic, offset, 1);
         var data = client.call(Api.FETCH, 12, request, FetchResponse::read).responses().get(0).partitions().get(0);
         if (!(data.records() instanceof Payload.Bytes bytes) || bytes.sizeBytes() == 0) {
             return new Fetched(ErrorCode.forCode(data.errorCode()), offset, List.of(), offset);

@@ -4,6 +4,7 @@ import dev.seedlog.raft.message.MetadataPartition;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes specs/SWEEP.md: a row for each kind of file and of fault, with the outcomes of its runs. */
@@ -28,11 +29,17 @@ final class SweepTable {
     }
 
     static String of(Map<SweepCase, String> outcomes, int possibleCases) {
+        return String.format(Locale.ROOT, HEAD, outcomes.size(), possibleCases)
+                + rows(outcomes, each -> "`" + shown(each.file()) + "` | " + each.fault().kind());
+    }
+
+    /** Counts the outcomes of the cases whose first cells are equal. */
+    static <C> String rows(Map<C, String> outcomes, Function<C, String> firstCells) {
         Map<String, Map<String, Integer>> rows = new TreeMap<>();
         outcomes.forEach((each, outcome) -> rows
-                .computeIfAbsent("`" + shown(each.file()) + "` | " + each.fault().kind(), row -> new TreeMap<>())
+                .computeIfAbsent(firstCells.apply(each), row -> new TreeMap<>())
                 .merge(outcome, 1, Integer::sum));
-        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, HEAD, outcomes.size(), possibleCases));
+        StringBuilder text = new StringBuilder();
         rows.forEach((row, counts) -> text.append("| ").append(row).append(" | ").append(counts.entrySet().stream()
                 .map(count -> count.getKey() + ": " + count.getValue()).collect(Collectors.joining("; ")))
                 .append(" |\n"));

@@ -151,8 +151,15 @@ final class SweptCluster {
 
     /** The content of a node's files, by path. */
     static Map<String, byte[]> files(SimulatedNode node) {
+        return files(node, DIRECTORY);
+    }
+
+    /** The same for any directory, which may be absent. */
+    static Map<String, byte[]> files(SimulatedNode node, String directory) {
         Map<String, byte[]> files = new TreeMap<>();
-        addFiles(node.disk(), DIRECTORY, files);
+        if (node.disk().isDirectory(directory)) {
+            addFiles(node.disk(), directory, files);
+        }
         return files;
     }
 

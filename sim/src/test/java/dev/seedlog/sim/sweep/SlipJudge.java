@@ -1,0 +1,115 @@
+package dev.seedlog.sim.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.sim.sweep.SlipClient.Acked;
+import dev.seedlog.simworld.SimObjectStore;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Judges the acknowledged records by a search for their bytes in all files and objects. It reads no manifest and no
+ * checkpoint, and knows of a deletion only because the run has ordered it.
+ */
+final class SlipJudge {
+    private final SlipCluster site;
+    private final List<SimObjectStore> stores = new ArrayList<>();
+    private final Set<Acked> deleted = new HashSet<>();
+    /** The records whose last copy the operator has taken away, and not brought back. */
+    private final Set<Acked> taken = new HashSet<>();
+    /** The records that must exist, but need not be served. */
+    private final Set<Acked> forked = new HashSet<>();
+
+    SlipJudge(SlipCluster site) {
+        this.site = site;
+        stores.add(site.store);
+    }
+
+    /** Counts the copies in another store too. */
+    void watch(SimObjectStore store) {
+        stores.add(store);
+    }
+
+    /** An ordered deletion covers these of the records so far. */
+    void allowDeletion(Predicate<Acked> isCovered) {
+        site.client.acknowledged.stream().filter(isCovered).forEach(deleted::add);
+    }
+
+    /** Runs a step in which the operator replaces files or objects. No node is to blame for the records in them. */
+    void excuse(Runnable step) {
+        checkExistence();
+        step.run();
+        taken.clear();
+        taken.addAll(vanished());
+    }
+
+    private Stream<Acked> owed() {
+        return site.client.acknowledged.stream().filter(record -> !deleted.contains(record) && !taken.contains(record)
+                && !(record.topic() == SlipTopic.COMPACTED && record.isOverwritten()));
+    }
+
+    private static Stream<String> valuesIn(SimObjectStore store, String prefix) {
+        return store.urls(prefix).stream().map(store::read).flatMap(SlipClient::valuesIn);
+    }
+
+    private List<Acked> vanished() {
+        Set<String> found = new HashSet<>();
+        stores.forEach(store -> valuesIn(store, "").forEach(found::add));
+        site.cluster.nodes().forEach(node -> SlipCluster.filesOf(node).forEach((path, content) -> {
+            if (!path.endsWith(".deleted") && !path.contains("-delete/")) {
+                SlipClient.valuesIn(content).forEach(found::add);
+            }
+        }));
+        return owed().filter(record -> !found.contains(record.value())).toList();
+    }
+
+    void checkExistence() {
+        List<Acked> vanished = vanished();
+        assertTrue(vanished.isEmpty(), () -> "no disk and no store has " + describe(vanished));
+    }
+
+    /** The records that a consumer does not get at their offsets. */
+    List<Acked> unserved() {
+        Map<SlipTopic, Map<Long, String>> read = new EnumMap<>(SlipTopic.class);
+        return owed().filter(record -> record.topic() != SlipTopic.DOOMED && !forked.contains(record) && !record.value()
+                .equals(read.computeIfAbsent(record.topic(), site.client::read).get(record.offset()))).toList();
+    }
+
+    /** The records whose last copy was taken away, and whose offsets were then given to others. */
+    List<Acked> displaced() {
+        List<Acked> all = site.client.acknowledged;
+        return all.stream().filter(taken::contains).filter(record -> all.stream().anyMatch(
+                other -> other != record && other.topic() == record.topic() && other.offset() == record.offset()))
+                .toList();
+    }
+
+    /** The displaced records are about to return, beside the uploads of their successors. Only one side is served. */
+    void allowForks() {
+        displaced().stream().filter(first -> first.topic().isTiered()).forEach(first -> site.client.acknowledged
+                .stream().filter(record -> record.topic() == first.topic() && record.offset() >= first.offset())
+                .forEach(forked::add));
+    }
+
+    /** Whether the cluster's store has a record of a topic. */
+    boolean isStored(SlipTopic topic) {
+        Set<String> stored = valuesIn(site.store, SlipCluster.URL).collect(Collectors.toSet());
+        return site.client.acknowledged.stream()
+                .anyMatch(each -> each.topic() == topic && stored.contains(each.value()));
+    }
+
+    static String describe(List<Acked> records) {
+        return records.stream()
+                .collect(Collectors.groupingBy(Acked::topic, TreeMap::new, Collectors.summarizingLong(Acked::offset)))
+                .entrySet().stream().map(each -> each.getValue().getCount() + " records of " + each.getKey().topic()
+                        + " from " + each.getValue().getMin() + " to " + each.getValue().getMax())
+                .collect(Collectors.joining(", "));
+    }
+}

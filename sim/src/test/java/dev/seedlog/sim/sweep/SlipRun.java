@@ -1,0 +1,174 @@
+package dev.seedlog.sim.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.TopicCalls;
+import dev.seedlog.sim.sweep.SlipCase.Past;
+import dev.seedlog.sim.sweep.SlipClient.Acked;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Runs one slip. Each node leads while it lasts, and again after its undo. The records must exist after each turn, and
+ * be served after each turn that follows the undo. The operator applies a remedy only if a message names it.
+ */
+final class SlipRun {
+    private static final Duration RETENTION = Duration.ofHours(1);
+    /** The first records are older than the retention. */
+    private static final long EXPIRED_BELOW = 7;
+    private static final long DELETED_BELOW = 17;
+
+    private final SlipCase tried;
+    private final SlipCluster site = new SlipCluster(1);
+    private final SlipJudge judge = new SlipJudge(site);
+    private final Set<String> outcome = new LinkedHashSet<>();
+    private final Slip slip;
+
+    private SlipRun(SlipCase tried) {
+        this.tried = tried;
+        createTopics();
+        slip = new Slip(tried, site, judge, site.backUp());
+        if (tried.past() == Past.SILENCE) {
+            site.runPeriodicTasks();
+            return;
+        }
+        write(Duration.ZERO);
+        Stream.of(SlipTopic.values()).forEach(this::addPast);
+        site.setTiering(true);
+        write(Duration.ZERO);
+    }
+
+    /**
+     * Returns the outcome of a case in a few words.
+     *
+     * @throws AssertionError if the cluster breaks the guarantee
+     */
+    static String outcomeOf(SlipCase tried) {
+        return new SlipRun(tried).run();
+    }
+
+    private void createTopics() {
+        site.cluster.start();
+        int firstId = tried.past() == Past.REASSIGNMENT ? 2 : 1;
+        for (SlipTopic topic : SlipTopic.values()) {
+            site.cluster
+                    .createTopic(topic.spec(IntStream.rangeClosed(firstId, topic.isSingle() ? firstId : 3).toArray()));
+        }
+        if (tried.past() != Past.TIERING_ON) {
+            site.setTiering(true);
+        }
+        write(RETENTION.multipliedBy(2));
+        if (tried.past() == Past.TIERING_OFF_AND_ON) {
+            judge.allowDeletion(record -> record.topic().isTiered());
+            site.setTiering(false);
+        }
+        write(Duration.ZERO);
+    }
+
+    private void write(Duration age) {
+        site.client.write(age);
+        site.runPeriodicTasks();
+    }
+
+    private void addPast(SlipTopic topic) {
+        if (tried.past() == Past.REASSIGNMENT) {
+            List<Integer> replicas = topic.isSingle() ? List.of(1) : List.of(1, 2);
+            assertTrue(site.call(PlacementCalls.reassign(topic.partition(), replicas)));
+            site.cluster.awaitIsr(topic.topic(), 0, replicas);
+        } else if (tried.past() == Past.RETENTION && topic != SlipTopic.COMPACTED) {
+            judge.allowDeletion(record -> record.topic() == topic && record.offset() < EXPIRED_BELOW);
+            assertTrue(site.call(ConfigCalls.alterTopic(topic.topic(),
+                    Map.of("retention.ms", String.valueOf(RETENTION.toMillis())))));
+        } else if (tried.past() == Past.DELETE_RECORDS && topic != SlipTopic.COMPACTED) {
+            judge.allowDeletion(record -> record.topic() == topic && record.offset() < DELETED_BELOW);
+            assertTrue(site.call(RecordCalls.deleteBefore(topic.partition(), DELETED_BELOW)));
+        }
+    }
+
+    private String run() {
+        assertTrue(judge.isStored(SlipTopic.TIERED), "records are uploaded before the slip");
+        slip.make();
+        site.client.write(Duration.ZERO);
+        site.leadInTurn(judge::checkExistence);
+        outcome.add(reaction());
+        checkOffsets();
+        judge.allowDeletion(record -> record.topic() == SlipTopic.DOOMED);
+        site.call(TopicCalls.delete(SlipTopic.DOOMED.topic()));
+
+        slip.undo();
+        site.runPeriodicTasks();
+        if (tried.leavesLogsSetAside()) {
+            site.leadInTurn(judge::checkExistence);
+            assertFalse(judge.unserved().isEmpty(), "the defect is mended, so the case is no longer open");
+            return "**open: records stay set aside**";
+        }
+        checkService();
+        site.leadInTurn(this::checkService);
+        assertTrue(site.client.stateOf(SlipTopic.DOOMED) != null || site.soon(() -> !judge.isStored(SlipTopic.DOOMED)),
+                "the records of the deleted topic leave the store");
+        return String.join(", ", outcome);
+    }
+
+    /** Only a confirmed loss, or an earlier copy of all replicas of a log, lets a partition reuse offsets. */
+    private void checkOffsets() {
+        List<Acked> displaced = judge.displaced();
+        if (displaced.isEmpty()) {
+            return;
+        }
+        outcome.add(tried.mayElectEmptyLog() ? "**open: an empty log leads**" : "reuses offsets");
+        if (tried.mistake() != SlipCase.Mistake.LOST) {
+            assertTrue(tried.mistake() == SlipCase.Mistake.EARLIER_COPY || tried.mayElectEmptyLog(),
+                    "others have got the offsets of " + SlipJudge.describe(displaced));
+            judge.allowForks();
+        }
+    }
+
+    private String reaction() {
+        if (site.serving().size() < site.cluster.nodes().size()) {
+            return "does not start";
+        }
+        return !unwritable().isEmpty() ? "partitions wait" : site.messages().isEmpty() ? "continues" : "alerts";
+    }
+
+    private List<SlipTopic> unwritable() {
+        return Stream.of(SlipTopic.values())
+                .filter(topic -> topic != SlipTopic.DOOMED && !site.client.produce(topic, Duration.ZERO, false))
+                .toList();
+    }
+
+    private void checkService() {
+        applyIfNamed("copy (its|their) objects", "objects are copied back", slip::copyObjectsBack);
+        applyIfNamed("seedlog recover", "`recover`", () -> {
+            site.stop(site.cluster.nodes());
+            site.recover(site.backUp().metadata());
+            site.start();
+        });
+        applyIfNamed("seedlog tier adopt", "`tier adopt`", site::adopt);
+        judge.checkExistence();
+        assertTrue(site.soon(() -> judge.unserved().isEmpty()),
+                () -> "no consumer gets " + SlipJudge.describe(judge.unserved()) + "; the nodes say "
+                        + site.messages());
+        assertTrue(site.soon(() -> unwritable().isEmpty()),
+                () -> "no producer can write to " + unwritable() + "; the nodes say " + site.messages());
+        assertEquals(site.cluster.nodes(), site.serving(), () -> "the nodes say " + site.messages());
+    }
+
+    private void applyIfNamed(String pattern, String name, Runnable remedy) {
+        if (site.messages().stream().anyMatch(Pattern.compile(pattern).asPredicate())) {
+            outcome.add(name);
+            remedy.run();
+            site.runPeriodicTasks();
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package dev.seedlog.sim.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A fixed sample of the sweep of slips. Each of its cases has once lost or hidden records. */
+class SlipSweepTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            store, earlier copy, second node, after delete records | alerts
+            metadata, lost, all nodes, after tiering off and on    | alerts
+            manifest, cloned, all nodes, after reassignment        | partitions wait
+            """)
+    void aSlipCostsNoRecord(String name, String outcome) {
+        SlipCase tried = SlipCase.all().stream().filter(each -> each.toString().equals(name)).findFirst().orElseThrow();
+        assertEquals(outcome, SlipRun.outcomeOf(tried));
+    }
+}
