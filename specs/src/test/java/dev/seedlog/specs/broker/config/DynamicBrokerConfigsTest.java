@@ -54,6 +54,8 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
                 ours.put(key.name(), key.updateMode().name().toLowerCase(Locale.ROOT).replace('_', '-'));
             }
         }
+        // Kafka does not have this key.
+        assertEquals("cluster-wide", ours.remove("seedlog.remote.storage.adopt"));
         assertEquals(new TreeMap<>(DynamicBrokerConfig.dynamicConfigUpdateModes()), ours);
     }
 
