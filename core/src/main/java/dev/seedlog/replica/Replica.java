@@ -111,7 +111,7 @@ public final class Replica {
     }
 
     /** The partition in the newest metadata. */
-    PartitionImage metadata() {
+    public PartitionImage metadata() {
         return metadata;
     }
 

@@ -163,6 +163,8 @@ public final class PartitionReader {
                 if (reader.isFollower() && found.isReadable()) {
                     checkDeletedRecords(found, served.log(), wanted);
                 }
+            } else if (reader.brokerEpoch() >= 0 && !replica.metadata().mayBeElected(reader.brokerId())) {
+                checkEmptyLog(found, served, wanted);
             }
             // After a truncation, a consumer must get the error from the leader. A follower would send it back.
             if (leader != null && found.isReadable()) {
@@ -217,6 +219,20 @@ public final class PartitionReader {
             } else if (log.tiers().epochs().epochOf(wanted.fetchOffset() - 1) != wanted.lastFetchedEpoch()) {
                 found.fail(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
             }
+        }
+    }
+
+    /**
+     * Sends an empty follower back to this log's start. It has no epoch to compare, and its start may come from a
+     * history that an unclean election has dropped. As a leader, it would delete the earlier records of this history.
+     */
+    private static void checkEmptyLog(FetchedPartition found, ServedPartition leader,
+            FetchRequest.FetchPartition wanted) {
+        long startOffset = leader.log().logStartOffset();
+        RemoteLog remote = leader.log().tiers().remote();
+        boolean maySkip = remote != null && (!remote.isLoaded() || wanted.fetchOffset() <= remote.endOffset());
+        if (wanted.fetchOffset() == wanted.logStartOffset() && wanted.fetchOffset() > startOffset && !maySkip) {
+            found.diverge(new EpochEnd(leader.leaderEpoch(), startOffset));
         }
     }
 

@@ -240,6 +240,7 @@ class KnownTieringBugsTest {
             electUncleanlyBeside(t, earlier);
             t.acknowledged.clear();
             t.produce(40).store.clearFaults();
+            // Broker 1 keeps bytes of the lost history below its start. The last check of the files must not meet them.
             t.awaitUploaded(40).awaitLocalStart(40).expectReadsFrom(5);
         }
     }

@@ -1,0 +1,45 @@
+package dev.seedlog.specs.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.specs.broker.DataPath;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A follower without records has no leader epoch by which its leader could notice a divergence. */
+class EmptyFollowerTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    @AutoClose
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller").start();
+
+    @Test
+    void theStartOfADroppedHistoryHidesNoLaterRecord() {
+        cluster.allowDataLoss().allowDeleteRecords("orders");
+        TopicClient topic = TopicClient.create(cluster,
+                TopicSpec.named("orders").replicas(1, 2).minInsyncReplicas(1).config("retention.ms", "-1"));
+        cluster.node(2).stop();
+        topic.produceAll(1, 5);
+        assertTrue(cluster.call(RecordCalls.deleteBefore(ORDERS, 5)).isOk());
+        cluster.node(1).stop();
+        cluster.node(2).start().awaitServing();
+        assertTrue(cluster.call(PlacementCalls.electUnclean(ORDERS)).isOk());
+        cluster.runFor(Duration.ofSeconds(1));
+        topic.produceAll(2, 10);
+
+        cluster.node(1).start();
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        cluster.node(2).stop();
+
+        assertEquals(0, DataPath.fetch(cluster.node(1).connect(), "orders", 0, 0).logStartOffset());
+    }
+}
