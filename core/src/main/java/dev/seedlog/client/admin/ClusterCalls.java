@@ -4,7 +4,9 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.ShortOfRoomField;
 import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
@@ -41,7 +43,8 @@ public final class ClusterCalls {
      * @param setAsideBytes empty for Apache Kafka
      * @param rejectedLogins the addresses of other nodes at which the broker cannot log in, each with the reason
      */
-    public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins, StoreStatus store) {
+    public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins, StoreStatus store,
+            List<String> directoriesShortOfRoom) {
     }
 
     /** The brokers, sorted by id. Apache Kafka before 4.0 leaves out the fenced ones. */
@@ -64,14 +67,20 @@ public final class ClusterCalls {
         return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
                 .topics(List.of())
                 .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS
-                        ? StoreStatus.NONE.appendTo(RejectedLoginsField.append(SetAsideField.of(0), new TreeMap<>()))
+                        ? ShortOfRoomField.appendTo(StoreStatus.NONE
+                                .appendTo(RejectedLoginsField.append(SetAsideField.of(0), new TreeMap<>())))
                         : List.of())
                 .build(), (body, version) -> {
                     DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
                     return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
-                            : AdminCall.Response.of(new BrokerDetails(SetAsideField.in(response.unknownTaggedFields()),
-                                    RejectedLoginsField.in(response.unknownTaggedFields()),
-                                    StoreStatus.in(response.unknownTaggedFields())));
+                            : AdminCall.Response.of(detailsIn(response));
                 });
+    }
+
+    private static BrokerDetails detailsIn(DescribeLogDirsResponse response) {
+        List<UnknownTaggedField> fields = response.unknownTaggedFields();
+        return new BrokerDetails(SetAsideField.in(fields), RejectedLoginsField.in(fields), StoreStatus.in(fields),
+                response.results().stream().filter(result -> ShortOfRoomField.isIn(result.unknownTaggedFields()))
+                        .map(DescribeLogDirsResponse.DescribeLogDirsResult::logDir).toList());
     }
 }

@@ -10,6 +10,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.RejectedLoginsField;
 import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.ShortOfRoomField;
 import dev.seedlog.wire.StoreStatus;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.WireMessage;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
  * (KIP-827), version 5 whether a directory is cordoned (KIP-1066). A request may ask for the {@link SetAsideField},
- * the {@link RejectedLoginsField} and the {@link StoreStatus}.
+ * the {@link RejectedLoginsField}, the {@link StoreStatus} and the {@link ShortOfRoomField}.
  */
 public final class DescribeLogDirsHandler {
 
@@ -74,6 +75,9 @@ public final class DescribeLogDirsHandler {
             return result.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).build();
         }
         result.isCordoned(replicas.directories().isCordoned(directory));
+        if (directory.space().isShort() && ShortOfRoomField.isIn(request.unknownTaggedFields())) {
+            result.unknownTaggedFields(ShortOfRoomField.appendTo(List.of()));
+        }
         Map<String, List<DescribeLogDirsResponse.DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
         for (Replica replica : replicas.all()) {
             if (replica.log() != null && isAskedFor(request, replica)) {

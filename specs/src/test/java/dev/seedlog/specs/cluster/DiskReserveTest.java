@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.TopicCalls;
@@ -113,6 +115,10 @@ class DiskReserveTest {
         TopicClient other = topic("other");
         other.produceAll(1, 10);
         fillWith(topic("big"));
+        cluster.runFor(MEASURED);
+        assertEquals(List.of("/data"),
+                cluster.call(ClusterCalls.details(new AdminCall.BrokerAt(cluster.leaderOf("big", 0).address()))).value()
+                        .directoriesShortOfRoom());
         assertEquals(other.acknowledged(), other.awaitAllRead());
 
         cluster.node(1).restart();

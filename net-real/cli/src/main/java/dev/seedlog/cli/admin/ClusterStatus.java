@@ -82,6 +82,7 @@ final class ClusterStatus {
 
         report.table("BROKERS", brokers(brokers, probes, details, partitions));
         report.table("REJECTED LOGINS", rejectedLogins(details));
+        addShortages(details);
         addStore(details);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
         // This request is last: without an active controller, it blocks its connection.
@@ -134,6 +135,15 @@ final class ClusterStatus {
             }
         });
         return table;
+    }
+
+    private void addShortages(Map<Integer, Pending<BrokerDetails>> details) {
+        details.forEach((id, call) -> {
+            if (call.error() == ErrorCode.NONE) {
+                call.get().directoriesShortOfRoom()
+                        .forEach(path -> problems.add("broker " + id + " is short of room in " + path));
+            }
+        });
     }
 
     private void addStore(Map<Integer, Pending<BrokerDetails>> details) {
