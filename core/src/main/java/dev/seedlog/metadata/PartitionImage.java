@@ -135,6 +135,11 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
         return leader != NO_LEADER;
     }
 
+    /** Whether there is a leader that a broker can follow. */
+    public boolean isLedByOtherThan(int broker) {
+        return hasLeader() && leader != broker;
+    }
+
     /** The preferred leader, or {@link #NO_LEADER}. */
     public int preferredLeader() {
         return replicas().isEmpty() ? NO_LEADER : replicas().getInt(0);

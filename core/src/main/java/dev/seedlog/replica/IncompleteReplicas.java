@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Records that it has at that time are of an earlier assignment, and are repaired like damage. The report waits until
  * they are set aside durably. If the controller elects the replica before, it keeps them.
  *
- * <p>An empty log in the place of a missing directory must not count as a copy for {@link MissingDirectories}. After a
- * power cut, the metadata still names a leader whose disk may be missing too. So the broker reports the new directory
- * only when the replica has fetched records or joined the ISR.
+ * <p>An empty log in the place of a missing directory must not displace the log on that disk. After a power cut, the
+ * metadata still names a leader whose disk may be missing too. So the broker reports the new directory only when the
+ * replica has fetched records or joined the ISR.
  *
  * <p>The only replica of a partition is never reported, because there is no better one.
  */

@@ -7,10 +7,7 @@ import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
-import dev.seedlog.metadata.BrokerImage;
-import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.PartitionImage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,9 +19,10 @@ import org.slf4j.LoggerFactory;
  * Decides whether a replica may begin again after its log directory has gone. An unmounted disk looks like a replaced
  * one. An empty log would give the offsets of the absent records out again, and displace them when the disk returns.
  *
- * <p>So a replica gets an empty log only if another replica still has its directory, or if an operator has confirmed
- * the loss with the file {@link LogFileNames#REPLACED}. {@code seedlog format} creates that file too. It is deleted
- * when no replica is assigned to a missing directory, so it never covers a later loss.
+ * <p>So a replica gets an empty log only while another replica leads. The last leader thereby waits, and keeps a stale
+ * replica from being elected. An operator confirms the loss with the file {@link LogFileNames#REPLACED}, which
+ * {@code seedlog format} creates too. It is deleted when no replica is assigned to a missing directory, so it never
+ * covers a later loss.
  */
 final class MissingDirectories {
 
@@ -35,7 +33,6 @@ final class MissingDirectories {
     private final Set<Uuid> reported = new TreeSet<>();
     private final Set<Replica> waiting = new LinkedHashSet<>();
     private List<LogStore> confirming = List.of();
-    private ClusterImage cluster = ClusterImage.EMPTY;
 
     MissingDirectories(int brokerId, LogDirectories directories) {
         this.brokerId = brokerId;
@@ -50,7 +47,6 @@ final class MissingDirectories {
 
     /** Deletes a confirmation that the replicas of all shards have used. */
     void onMetadata(MetadataImage image) {
-        cluster = image.cluster();
         if (!confirming.isEmpty()
                 && image.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
                         .map(partition -> partition.directoryOf(brokerId))
@@ -68,14 +64,14 @@ final class MissingDirectories {
         }
     }
 
-    /** Whether a replica without a log may get an empty one in {@code target}. Otherwise it is {@link #waiting}. */
+    /** Whether a replica without a log may get an empty one in {@code target}. */
     boolean mayCreateLog(Replica replica, LogStore target) {
         Uuid assigned = replica.assignedDirectory();
         boolean isGone = directories.isGone(assigned);
         if (isGone && reported.add(assigned)) {
             directories.probes().report(LOG, new NodeEvent.FoundDirectoryMissing(assigned));
         }
-        if (!isGone || !confirming.isEmpty() || hasOtherCopy(replica.metadata())) {
+        if (!isGone || !confirming.isEmpty() || replica.metadata().isLedByOtherThan(brokerId)) {
             waiting.remove(replica);
             return true;
         }
@@ -84,20 +80,6 @@ final class MissingDirectories {
                     new ReplicaEvent.AwaitsDirectory(replica.name(), assigned, markerOf(target)));
         }
         return false;
-    }
-
-    private boolean hasOtherCopy(PartitionImage partition) {
-        return partition.replicas().stream().anyMatch(id -> {
-            BrokerImage other = cluster.broker(id);
-            boolean mayBeEmpty = partition.assignment().adding().containsInt(id) && !partition.mayBeElected(id);
-            return id != brokerId && !mayBeEmpty && other != null
-                    && other.hasOnlineDirectory(partition.directoryOf(id));
-        });
-    }
-
-    /** The replicas that wait. The registration of another broker may bring a copy back. */
-    List<Replica> waiting() {
-        return List.copyOf(waiting);
     }
 
     void onDeleted(Replica replica) {

@@ -34,6 +34,7 @@ final class ReplicaLogOpener {
     private final IncompleteReplicas incomplete;
     private final DirectoryReports reports;
     private final MissingDirectories missing;
+    private final DisownedLogs disowned;
     private RecoveredLogs recovered = new RecoveredLogs();
 
     ReplicaLogOpener(int brokerId, Replicas replicas, ReplicaRoles roles, LogDirectories directories,
@@ -48,6 +49,7 @@ final class ReplicaLogOpener {
         this.incomplete = incomplete;
         this.reports = reports;
         this.missing = new MissingDirectories(brokerId, directories);
+        this.disowned = new DisownedLogs(brokerId, directories);
     }
 
     MissingDirectories missingDirectories() {
@@ -129,7 +131,8 @@ final class ReplicaLogOpener {
             @Nullable PartitionLog copy) {
         LogStore assigned = directories.place(replica.assignedDirectory(),
                 replica.lossReport() != LossReport.NONE || replica.mayBeginEmpty(brokerId));
-        if (assigned == null || recovered.hasFailed(name) || !missing.mayCreateLog(replica, assigned)) {
+        if (assigned == null || recovered.hasFailed(name) || !missing.mayCreateLog(replica, assigned)
+                || !disowned.mayCreateLog(replica)) {
             return null;
         }
         if (copy != null && !directories.setAside(copy, StrayReason.UNFINISHED_COPY)) {

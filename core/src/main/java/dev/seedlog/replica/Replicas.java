@@ -216,9 +216,6 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 follow(requireNonNull(topic), changed.partitionId(), partition);
             }
         }
-        if (!stopped && !delta.brokers().isEmpty()) {
-            opener.missingDirectories().waiting().forEach(this::openAndUpdate);
-        }
         applyConfigs(delta);
     }
 
@@ -391,10 +388,6 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
         appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId),
                 partition.assignment().adding().containsInt(brokerId));
-        openAndUpdate(replica);
-    }
-
-    private void openAndUpdate(Replica replica) {
         if (replica.log() == null) {
             opener.open(replica, replica.metadata());
         }

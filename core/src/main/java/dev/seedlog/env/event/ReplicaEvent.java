@@ -60,10 +60,20 @@ public sealed interface ReplicaEvent extends PartitionEvent {
     record AwaitsDirectory(TopicPartition partition, Uuid directoryId, String markerPath) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
-            to.error("Partition {}: offline, because its log directory with id {} is missing, and no other replica is"
-                    + " whole. Stop the broker, mount the disk, and start it. If the disk is lost, give up its"
-                    + " records with 'touch {}' and a restart; see specs/guides/repair.md, \"A lost disk\"", partition,
-                    directoryId, markerPath);
+            to.error("Partition {}: offline, because its log directory with id {} is missing, and no other replica"
+                    + " leads. Stop the broker, mount the disk, and start it. If the disk is lost and no replica in"
+                    + " sync will return, give up its records with 'touch {}' and a restart; see"
+                    + " specs/guides/repair.md, \"A lost disk\"", partition, directoryId, markerPath);
+        }
+    }
+
+    /** The metadata counts on a log that an earlier process has set aside. */
+    record AwaitsSetAsideLog(TopicPartition partition, String path, String formerPath) implements ReplicaEvent {
+        @Override
+        public void log(Logger to) {
+            to.error("Partition {}: offline, because its log was set aside under other metadata, and no other replica"
+                    + " leads. If none in sync will return, stop the broker, run 'mv {} {}', and start it. To give up"
+                    + " these records, move them out of the log directory instead", partition, path, formerPath);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.seedlog.log.directory;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.log.file.LogFileNames;
 import java.util.Locale;
 
 /** The reason why a log is set aside at the start. Its directory is renamed, and never changed again. */
@@ -31,6 +33,12 @@ public enum StrayReason {
     /** The reason as a part of the directory's name. */
     String inName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether a set-aside directory is named after a partition and this reason. */
+    public boolean isIn(String directoryName, TopicPartition partition) {
+        String sample = LogFileNames.strayDirectory(partition, inName(), Uuid.ZERO);
+        return directoryName.regionMatches(0, sample, 0, sample.lastIndexOf(inName()) + inName().length());
     }
 
     @Override

@@ -76,14 +76,9 @@ record SlipCase(Holder holder, Mistake mistake, Reach reach, Past past) {
         };
     }
 
-    /** Whether a known defect keeps records from being served. They must still exist. See specs/FAULTS.md. */
-    boolean leavesLogsSetAside() {
+    /** Whether the whole cluster believes in replicas that a reassignment has deleted. See specs/FAULTS.md. */
+    boolean revivesFormerAssignment() {
         return equals(new SlipCase(Holder.METADATA, Mistake.EARLIER_COPY, Reach.ALL_NODES, Past.REASSIGNMENT));
-    }
-
-    /** Whether the other known defect can occur. That depends on the order in which the brokers stop and start. */
-    boolean mayElectEmptyLog() {
-        return holder == Holder.LOG_DIRECTORY && mistake == Mistake.EMPTY && reach == Reach.ALL_NODES;
     }
 
     static String words(Enum<?> value) {

@@ -19,15 +19,18 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.sim.fault.MetadataFiles;
+import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimObjectStore;
 import dev.seedlog.wire.StoreStatus;
 import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -59,6 +62,7 @@ final class SlipCluster {
 
     /** The log lines of the replicas since the last start of all nodes. */
     private final Queue<SubstituteLoggingEvent> logged = new ArrayDeque<>();
+    private final Set<ReplicaEvent.AwaitsSetAsideLog> namedMoves = new LinkedHashSet<>();
 
     /** The state of a cluster at one moment. */
     record Backup(Map<Integer, Map<String, byte[]>> files, MetadataBackup metadata, SimObjectStore store) {
@@ -67,9 +71,7 @@ final class SlipCluster {
             remove(node, directory);
             files.get(node.id()).forEach((path, content) -> {
                 if (path.startsWith(directory + "/")) {
-                    node.disk().provide(path.substring(0, path.lastIndexOf('/')));
-                    node.disk().touch(path);
-                    node.disk().overwrite(path, content);
+                    write(node.disk(), path, content);
                 }
             });
         }
@@ -94,7 +96,16 @@ final class SlipCluster {
             if (event instanceof ReplicaEvent ofReplica) {
                 ofReplica.log(recorder);
             }
+            if (event instanceof ReplicaEvent.AwaitsSetAsideLog move) {
+                namedMoves.add(move);
+            }
         });
+    }
+
+    private static void write(SimDisk disk, String path, byte[] content) {
+        disk.provide(path.substring(0, path.lastIndexOf('/')));
+        disk.touch(path);
+        disk.overwrite(path, content);
     }
 
     static void remove(SimulatedNode node, String directory) {
@@ -157,6 +168,20 @@ final class SlipCluster {
                     new RecoverOptions(List.of(path), path, true), cluster::note));
             assertNull(node.exitReason());
         }
+    }
+
+    /** Renames the set-aside logs as the nodes have asked. */
+    void moveLogsBack() {
+        stop(cluster.nodes());
+        namedMoves.forEach(move -> {
+            SimDisk disk = cluster.nodes().stream().map(SimulatedNode::disk)
+                    .filter(each -> each.isDirectory(move.path())).findFirst().orElseThrow();
+            disk.names(move.path(), false).forEach(
+                    name -> write(disk, move.formerPath() + "/" + name, disk.content(move.path() + "/" + name)));
+            disk.loseDirectory(move.path());
+        });
+        namedMoves.clear();
+        start();
     }
 
     List<SimulatedNode> serving() {

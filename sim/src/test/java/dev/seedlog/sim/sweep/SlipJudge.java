@@ -93,9 +93,20 @@ final class SlipJudge {
 
     /** The displaced records are about to return, beside the uploads of their successors. Only one side is served. */
     void allowForks() {
-        displaced().stream().filter(first -> first.topic().isTiered()).forEach(first -> site.client.acknowledged
-                .stream().filter(record -> record.topic() == first.topic() && record.offset() >= first.offset())
-                .forEach(forked::add));
+        displaced().forEach(this::allowUploadedFork);
+    }
+
+    /** The records after the first {@code count} were written under metadata that is undone. They need only exist. */
+    void allowSecondHistory(int count) {
+        site.client.acknowledged.stream().skip(count).forEach(record -> {
+            forked.add(record);
+            allowUploadedFork(record);
+        });
+    }
+
+    private void allowUploadedFork(Acked first) {
+        site.client.acknowledged.stream().filter(record -> record.topic() == first.topic()
+                && record.topic().isTiered() && record.offset() >= first.offset()).forEach(forked::add);
     }
 
     /** Whether the cluster's store has a record of a topic. */

@@ -1,7 +1,6 @@
 package dev.seedlog.sim.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.admin.ConfigCalls;
@@ -98,21 +97,21 @@ final class SlipRun {
 
     private String run() {
         assertTrue(judge.isStored(SlipTopic.TIERED), "records are uploaded before the slip");
+        int ackedBefore = site.client.acknowledged.size();
         slip.make();
         site.client.write(Duration.ZERO);
         site.leadInTurn(judge::checkExistence);
         outcome.add(reaction());
         checkOffsets();
+        if (tried.revivesFormerAssignment()) {
+            outcome.add("reuses offsets");
+            judge.allowSecondHistory(ackedBefore);
+        }
         judge.allowDeletion(record -> record.topic() == SlipTopic.DOOMED);
         site.call(TopicCalls.delete(SlipTopic.DOOMED.topic()));
 
         slip.undo();
         site.runPeriodicTasks();
-        if (tried.leavesLogsSetAside()) {
-            site.leadInTurn(judge::checkExistence);
-            assertFalse(judge.unserved().isEmpty(), "the defect is mended, so the case is no longer open");
-            return "**open: records stay set aside**";
-        }
         checkService();
         site.leadInTurn(this::checkService);
         assertTrue(site.client.stateOf(SlipTopic.DOOMED) != null || site.soon(() -> !judge.isStored(SlipTopic.DOOMED)),
@@ -126,9 +125,9 @@ final class SlipRun {
         if (displaced.isEmpty()) {
             return;
         }
-        outcome.add(tried.mayElectEmptyLog() ? "**open: an empty log leads**" : "reuses offsets");
+        outcome.add("reuses offsets");
         if (tried.mistake() != SlipCase.Mistake.LOST) {
-            assertTrue(tried.mistake() == SlipCase.Mistake.EARLIER_COPY || tried.mayElectEmptyLog(),
+            assertEquals(SlipCase.Mistake.EARLIER_COPY, tried.mistake(),
                     "others have got the offsets of " + SlipJudge.describe(displaced));
             judge.allowForks();
         }
@@ -148,6 +147,7 @@ final class SlipRun {
     }
 
     private void checkService() {
+        applyIfNamed("run 'mv ", "`mv`", site::moveLogsBack);
         applyIfNamed("copy (its|their) objects", "objects are copied back", slip::copyObjectsBack);
         applyIfNamed("seedlog recover", "`recover`", () -> {
             site.stop(site.cluster.nodes());

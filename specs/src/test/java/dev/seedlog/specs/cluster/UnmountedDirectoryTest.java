@@ -128,6 +128,15 @@ class UnmountedDirectoryTest {
         expectOfflineUntilMounted(2, List.of(unmount(cluster.node(2)), unmount(broker.kill().disk())));
     }
 
+    @Test
+    void aStaleReplicaDoesNotLeadWhileTheLastOneInSyncIsUnmounted() {
+        fill(TopicSpec.named("orders").replicas(1, 2));
+        cluster.node(2).stop();
+        topic.produceAll(1, 5);
+
+        expectOfflineUntilMounted(2, List.of(unmount(broker)));
+    }
+
     private void expectOfflineUntilMounted(int firstToStart, List<Runnable> mounts) {
         for (int id : List.of(firstToStart, 3 - firstToStart)) {
             cluster.node(id).restart();
