@@ -12,7 +12,7 @@ class SlipSweepTest {
             store, earlier copy, second node, after delete records | alerts
             metadata, lost, all nodes, after tiering off and on    | alerts
             manifest, cloned, all nodes, after reassignment        | partitions wait
-            metadata, earlier copy, all nodes, after reassignment  | partitions wait, reuses offsets, `mv`
+            metadata, earlier copy, all nodes, after reassignment  | alerts, reuses offsets, `mv`
             """)
     void aSlipCostsNoRecord(String name, String outcome) {
         SlipCase tried = SlipCase.all().stream().filter(each -> each.toString().equals(name)).findFirst().orElseThrow();
