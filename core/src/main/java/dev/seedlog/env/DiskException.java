@@ -17,6 +17,8 @@ public final class DiskException extends RuntimeException {
         ACCESS_DENIED,
         /** The disk or the quota is full (ENOSPC, EDQUOT). */
         NO_SPACE,
+        /** The process or the system has no file descriptor left (EMFILE, ENFILE). Nothing was changed. */
+        TOO_MANY_OPEN_FILES,
         /** A read or write failed (EIO and all others). */
         IO_ERROR,
         /**

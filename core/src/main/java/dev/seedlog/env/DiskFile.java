@@ -51,6 +51,9 @@ public interface DiskFile {
     */
     boolean takeRegionFailure();
 
+    /** Whether a region, a flush or a prefetch keeps the descriptor open. It may be called after {@link #close}. */
+    boolean isHeld();
+
     /** Closes the file when all its regions are released. This does not flush. */
     void close();
 }

@@ -90,7 +90,8 @@ final class FlushTracker {
     }
 
     private CheckpointFile newEpochsFile() {
-        return new CheckpointFile(log.context.disk(), log.directory, LogFileNames.LEADER_EPOCHS, this::encodeEpochs);
+        return new CheckpointFile(log.context.disk(), log.context.flushQueue(), log.directory,
+                LogFileNames.LEADER_EPOCHS, this::encodeEpochs);
     }
 
     /** The log's directory was renamed. Until the new name is durable, no further record counts as flushed. */
@@ -309,13 +310,9 @@ final class FlushTracker {
 
     private void flushNewNames(Disk disk) {
         if (identityChanged) {
-            DiskFile metadata = PartitionMetadata.open(disk, log.directory);
             identityChanged = false;
             roundOperations++;
-            metadata.flush((generation, end, failure) -> {
-                metadata.close();
-                onOperation(failure);
-            });
+            log.context.flushQueue().submit(this::flushIdentity, this::onOperation);
         }
         if (directoryChanged) {
             directoryChanged = false;
@@ -326,6 +323,16 @@ final class FlushTracker {
             parentChanged = false;
             roundOperations++;
             disk.flushDirectory(log.context.health().directory(), this::onOperation);
+        }
+    }
+
+    private void flushIdentity() {
+        if (state != State.STOPPED) {
+            DiskFile metadata = PartitionMetadata.open(log.context.disk(), log.directory);
+            log.context.flushQueue().flush(metadata, (generation, end, failure) -> {
+                metadata.close();
+                onOperation(failure);
+            });
         }
     }
 
@@ -382,7 +389,7 @@ final class FlushTracker {
                 metadataOperations++;
                 String path = log.snapshots.path(snapshot.offset());
                 replacements.removeIf(FileReplacement::isComplete);
-                replacements.add(FileReplacement.start(log.context.disk(), log.directory,
+                replacements.add(FileReplacement.start(log.context.disk(), log.context.flushQueue(), log.directory,
                         path.substring(log.directory.length() + 1), snapshot.bytes(), this::onMetadata));
                 log.snapshots.add(snapshot.offset());
             }

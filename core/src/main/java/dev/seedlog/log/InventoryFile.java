@@ -118,7 +118,8 @@ final class InventoryFile {
             return;
         }
         if (file == null) {
-            file = new CheckpointFile(log.context.disk(), log.directory, LogFileNames.SEGMENTS, this::encode);
+            file = new CheckpointFile(log.context.disk(), log.context.flushQueue(), log.directory,
+                    LogFileNames.SEGMENTS, this::encode);
         }
         writes++;
         file.write(failure -> {

@@ -59,7 +59,8 @@ public final class LeaderEpochs {
 
     /** Replaces the file of a partition's directory durably. */
     public void store(LogContext context, String directory, DiskDone done) {
-        FileReplacement.start(context.disk(), directory, LogFileNames.LEADER_EPOCHS, encode(entries), done);
+        FileReplacement.start(context.disk(), context.flushQueue(), directory, LogFileNames.LEADER_EPOCHS,
+                encode(entries), done);
     }
 
     /** The entries in a checkpoint. */

@@ -1,6 +1,10 @@
 package dev.seedlog.log;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.base.MemoryRegion;
+import dev.seedlog.env.DiskException;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,5 +32,24 @@ public record LogRead(boolean outOfRange, boolean cold, @Nullable FileRegion reg
     /** The number of bytes found. */
     public int sizeBytes() {
         return region == null ? 0 : region.sizeBytes();
+    }
+
+    /**
+     * Releases the region, and returns this result with its batches in the heap. A fetch does not wait with it, because
+     * only a response is charged for its memory.
+     *
+     * @throws DiskException if the region cannot be read; the log's next read then suspects the segment
+     */
+    public LogRead copied() {
+        if (region == null) {
+            return this;
+        }
+        try {
+            UnsafeBuffer copy = new UnsafeBuffer(new byte[region.sizeBytes()]);
+            return region.read(0, copy, 0, copy.capacity()) < copy.capacity() ? NOTHING
+                    : found(new MemoryRegion(new BufferSlice(copy, 0, copy.capacity())), false);
+        } finally {
+            region.release();
+        }
     }
 }

@@ -28,6 +28,7 @@ final class PageCacheTracker {
     private final LogState log;
     private final Runnable onPrefetched;
     private final List<Range> ranges = new ArrayList<>(0);
+    private boolean awaitsQueue;
 
     PageCacheTracker(LogState log, Runnable onPrefetched) {
         this.log = log;
@@ -110,6 +111,10 @@ final class PageCacheTracker {
     }
 
     private void prefetch(Segment segment, int position) {
+        if (log.context.prefetchQueue().isFull()) {
+            awaitQueue();
+            return;
+        }
         if (ranges.size() == MAX_RANGES && !dropOldest()) {
             return;
         }
@@ -118,8 +123,21 @@ final class PageCacheTracker {
         Range range = new Range(segment, position, to);
         ranges.add(range);
         FileRegion region = segment.region(position, to - position);
-        segment.file().prefetch(region, failure -> arrived(range, failure));
+        log.context.prefetchQueue().prefetch(segment.file(), region, failure -> arrived(range, failure));
         region.release();
+    }
+
+    /** Lets the readers try again when other prefetches have ended. */
+    private void awaitQueue() {
+        if (!awaitsQueue) {
+            awaitsQueue = true;
+            log.context.prefetchQueue().await(() -> {
+                awaitsQueue = false;
+                if (!log.closed) {
+                    onPrefetched.run();
+                }
+            });
+        }
     }
 
     /** Drops the oldest range that is not being prefetched. */

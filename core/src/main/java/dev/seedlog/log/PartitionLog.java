@@ -195,6 +195,11 @@ public final class PartitionLog {
         return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.CONSUMER));
     }
 
+    /** Whether a response may keep a file of this log open. If not, it takes {@link LogRead#copied}. */
+    public boolean canHoldFile() {
+        return log.context.canHoldFile();
+    }
+
     /** Like {@link #readWarm} up to the log end, with the checks of {@link Purpose#FOLLOWER}. */
     public LogRead readForFollower(long offset, int maxBytes, boolean minOneBatch) {
         return log.search(

@@ -8,6 +8,7 @@ import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.segment.DirectoryLimits;
 import dev.seedlog.log.segment.DirectorySpace;
+import dev.seedlog.log.segment.FileLimits;
 import dev.seedlog.metric.MetricsPort;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -25,13 +26,13 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     private static final int CODEC_BLOCKS = 3;
     /** The heap that a replica with one segment takes on its broker. */
     static final int REPLICA_BYTES = 8 * 1024;
-    /** All replicas may be written in one turn. Each has its active segment open then, and a file that it flushes. */
-    private static final int DESCRIPTORS_PER_REPLICA = 2;
-    private static final int REPLICA_DESCRIPTORS_PART = 3;
+    /** The active segments of so many replicas stay open, so that their writes cause no flushes. */
+    private static final double REPLICAS_PER_DESCRIPTOR = 0.625;
+    /** Connections get at least this part of the descriptors that are not reserved. */
+    private static final int MIN_CONNECTIONS_PART = 5;
     /** The descriptors for the JVM, selectors, listeners, checkpoints, and connections to other nodes. */
     private static final int RESERVED_DESCRIPTORS_PART = 16;
     private static final int MIN_RESERVED_DESCRIPTORS = 64;
-    private static final int MIN_CONNECTIONS_PART = 8;
     private static final int CONTROLLER_CONNECTIONS_PART = 8;
 
     static NodeLimits of(ShardEnv env, NodeConfig node) {
@@ -67,21 +68,25 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     /** The number of replicas on a broker. A controller assumes that no broker is smaller than itself. */
     long replicas() {
         return get(BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS,
-                Math.min(HeapShare.REPLICAS.of(memoryBytes) / REPLICA_BYTES, descriptors / REPLICA_DESCRIPTORS_PART));
+                Math.min(HeapShare.REPLICAS.of(memoryBytes) / REPLICA_BYTES, (long) (descriptors * REPLICAS_PER_DESCRIPTOR)));
     }
 
     /** The limits of each shard in each log directory. */
     DirectoryLimits ofDirectory(int shards) {
         int parts = shards * node.logDirs().size();
-        return new DirectoryLimits((int) Math.max(1, openLogFiles() / parts),
+        FileLimits files = new FileLimits((int) (logDescriptors() / parts), Math.max(1, openLogFiles() / parts));
+        return new DirectoryLimits(files,
                 HeapShare.SEGMENTS.of(memoryBytes) / parts,
                 get(BrokerConfigKeys.SEEDLOG_DISK_RESERVE_BYTES, DirectorySpace.DERIVED_RESERVE), parts);
     }
 
-    private long openLogFiles() {
-        // seedlog.log.open.files must leave descriptors for connections.
-        return Math.min(node.config().getInt(BrokerConfigKeys.SEEDLOG_LOG_OPEN_FILES),
-                descriptors / REPLICA_DESCRIPTORS_PART);
+    private int openLogFiles() {
+        return node.config().getInt(BrokerConfigKeys.SEEDLOG_LOG_OPEN_FILES);
+    }
+
+    private long logDescriptors() {
+        // Files in use may double seedlog.log.open.files, but must leave descriptors for connections.
+        return Math.min(2L * openLogFiles(), unreserved() - unreserved() / MIN_CONNECTIONS_PART);
     }
 
     /** The number of connections that the listeners of a role may accept. */
@@ -95,11 +100,13 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
 
     /** The descriptors that are left beside the logs. */
     private long connections() {
-        long ofLogs = !node.has(ProcessRole.BROKER) ? 0
-                : DESCRIPTORS_PER_REPLICA * Math.max(Math.min(replicas(), descriptors), openLogFiles());
+        return unreserved() - (node.has(ProcessRole.BROKER) ? logDescriptors() : 0);
+    }
+
+    private long unreserved() {
         long reserved = Math.max(MIN_RESERVED_DESCRIPTORS, descriptors / RESERVED_DESCRIPTORS_PART);
         long ofMetrics = node.config().isSet(BrokerConfigKeys.SEEDLOG_METRICS_PORT) ? MetricsPort.MAX_CONNECTIONS : 0;
-        return Math.max(descriptors - ofLogs - reserved - ofMetrics, descriptors / MIN_CONNECTIONS_PART);
+        return Math.max(descriptors - reserved - ofMetrics, descriptors / 2);
     }
 
     private long get(ConfigKey key, long derived) {

@@ -447,6 +447,11 @@ public final class MemoryDisk implements Disk {
         }
 
         @Override
+        public boolean isHeld() {
+            return false;
+        }
+
+        @Override
         public boolean takeRegionFailure() {
             return false;
         }

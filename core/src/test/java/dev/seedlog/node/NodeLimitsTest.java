@@ -26,16 +26,23 @@ class NodeLimitsTest {
 
     @Test
     void shardsAndDirectoriesShareTheOpenFiles() {
-        assertEquals(5,
-                limits(1_024, "seedlog.log.open.files", "20", "log.dirs", "/x,/y").ofDirectory(2).maxOpenFiles());
-        assertEquals(341, limits(1_024).ofDirectory(1).maxOpenFiles());
+        assertEquals(50,
+                limits(1_024, "seedlog.log.open.files", "200", "log.dirs", "/x,/y").ofDirectory(2).files()
+                        .maxIdleFiles());
+        assertEquals(768, limits(1_024).ofDirectory(1).files().descriptors());
+    }
+
+    @Test
+    void theActiveSegmentsOfAllReplicasStayOpen() {
+        assertEquals(12_500, limits(20_000).replicas());
+        assertTrue(4 * limits(20_000).ofDirectory(4).files().maxIdleFiles() >= 12_500);
     }
 
     @Test
     void logsAndConnectionsFitIntoTheDescriptors() {
         for (int descriptors : new int[] {256, 1_024, 100_000, 1 << 20, Integer.MAX_VALUE}) {
             NodeLimits limits = limits(descriptors);
-            assertTrue(2 * limits.replicas() + limits.connections(ProcessRole.BROKER)
+            assertTrue(limits.ofDirectory(1).files().descriptors() + limits.connections(ProcessRole.BROKER)
                     + limits.connections(ProcessRole.CONTROLLER) < descriptors);
             assertTrue(limits.connections(ProcessRole.CONTROLLER) > 0);
         }

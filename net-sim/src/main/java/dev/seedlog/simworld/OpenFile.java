@@ -18,6 +18,7 @@ final class OpenFile implements DiskFile {
     private final String path;
     private final boolean writable;
     private final long truncationsBefore;
+    private int holders;
     private boolean regionFailed;
     private boolean closed;
 
@@ -28,6 +29,7 @@ final class OpenFile implements DiskFile {
         this.path = path;
         this.writable = writable;
         this.truncationsBefore = file.truncations();
+        io.process().addOpenFiles(1);
     }
 
     @Override
@@ -137,7 +139,9 @@ final class OpenFile implements DiskFile {
         long baseline = file.beginFlush();
         io.trace().note(Trace.Kind.FLUSH, end, generation, path);
         long beganNanos = io.nowNanos();
+        holders++;
         io.whenReleased(() -> {
+            release();
             DiskException failure = io.failureOfFlush(path);
             if (failure == null) {
                 file.flushed(baseline);
@@ -156,7 +160,24 @@ final class OpenFile implements DiskFile {
             throw new IllegalArgumentException(length + " bytes at " + position + " are not within " + path + " of "
                     + file.size());
         }
-        return new SimRegion(disk, file, path, position, length, () -> regionFailed = true);
+        holders++;
+        return new SimRegion(disk, file, this, position, length);
+    }
+
+    void onRegionFailure() {
+        regionFailed = true;
+    }
+
+    /** A region or a flush has ended. */
+    void release() {
+        if (--holders == 0 && closed) {
+            io.process().addOpenFiles(-1);
+        }
+    }
+
+    @Override
+    public boolean isHeld() {
+        return holders > 0;
     }
 
     @Override
@@ -179,6 +200,9 @@ final class OpenFile implements DiskFile {
 
     @Override
     public void close() {
+        if (!closed && holders == 0) {
+            io.process().addOpenFiles(-1);
+        }
         closed = true;
     }
 

@@ -24,7 +24,20 @@ final class ShardDisk implements Disk {
     }
 
     @Override
+    public int maxOpenFiles() {
+        return disk.descriptors().max();
+    }
+
+    private void requireDescriptor(String path) {
+        DiskException failure = disk.descriptors().failureOfOpen(path, io.process());
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    @Override
     public DiskFile open(String path, OpenMode mode) {
+        requireDescriptor(path);
         io.trace().note(Trace.Kind.OPEN, mode.ordinal(), path.length(), path);
         Inode found = disk.find(path);
         if (found instanceof SimDirectory) {
@@ -42,6 +55,7 @@ final class ShardDisk implements Disk {
 
     @Override
     public List<DirectoryEntry> list(String directory) {
+        requireDescriptor(directory);
         List<DirectoryEntry> entries = new ArrayList<>();
         disk.directory(directory).entries()
                 .forEach((name, inode) -> entries.add(new DirectoryEntry(name, inode instanceof SimDirectory)));
@@ -126,7 +140,8 @@ final class ShardDisk implements Disk {
         }
         io.trace().note(Trace.Kind.FLUSH, upTo, 0, path);
         io.whenReleased(() -> {
-            DiskException failure = io.failureOfFlush(path);
+            DiskException shortage = disk.descriptors().failureOfOpen(path, io.process());
+            DiskException failure = shortage != null ? shortage : io.failureOfFlush(path);
             if (failure == null) {
                 directory.flushed(upTo);
                 for (int i = 0; i < files.size(); i++) {

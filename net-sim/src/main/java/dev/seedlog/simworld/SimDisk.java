@@ -49,6 +49,7 @@ public final class SimDisk {
     private final SimDirectory root = new SimDirectory();
     private final DiskFaults faults;
     private final DiskLosses losses = new DiskLosses();
+    private final SimDescriptors descriptors = new SimDescriptors();
     private final List<Runnable> stuck = new ArrayList<>();
     private final List<SimFile> cut = new ArrayList<>();
     private long capacityBytes;
@@ -81,6 +82,10 @@ public final class SimDisk {
     /** Sets the capacity. Existing data stays. */
     public void setCapacity(long bytes) {
         capacityBytes = bytes;
+    }
+
+    public SimDescriptors descriptors() {
+        return descriptors;
     }
 
     /** Lets another program fill the disk until so many bytes are free. Its files stay until {@link #vacate}. */

@@ -47,6 +47,7 @@ final class SimProcess {
     private int exitStatus;
     private @Nullable String fatalReason;
     private long turns;
+    private int openFiles;
 
     SimProcess(SimContext context, SimMachine machine, String name, int node, int incarnation, int shardCount) {
         this.context = context;
@@ -61,6 +62,15 @@ final class SimProcess {
     void started() {
         context.trace().note(Trace.Kind.START, node, shardCount, incarnation, 0);
         report(new MachineEvent.Started());
+    }
+
+    void addOpenFiles(int count) {
+        openFiles += count;
+    }
+
+    /** The number of open files and connections. */
+    int descriptors() {
+        return openFiles + connections.size();
     }
 
     void useTls(String listener, TlsConfig config) {

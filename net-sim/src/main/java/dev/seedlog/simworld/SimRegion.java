@@ -14,14 +14,14 @@ final class SimRegion implements FileRegion {
     private final long position;
     private final int length;
     private final long generation;
-    private final Runnable onFailure;
+    private final OpenFile descriptor;
     private int references = 1;
 
-    SimRegion(SimDisk disk, SimFile file, String path, long position, int length, Runnable onFailure) {
-        this.onFailure = onFailure;
+    SimRegion(SimDisk disk, SimFile file, OpenFile descriptor, long position, int length) {
+        this.descriptor = descriptor;
         this.disk = disk;
         this.file = file;
-        this.path = path;
+        this.path = descriptor.path();
         this.position = position;
         this.length = length;
         this.generation = file.truncations();
@@ -60,7 +60,7 @@ final class SimRegion implements FileRegion {
             disk.checkReadable(file, path, position + from, count);
             return null;
         } catch (DiskException e) {
-            onFailure.run();
+            descriptor.onRegionFailure();
             return e;
         }
     }
@@ -74,7 +74,9 @@ final class SimRegion implements FileRegion {
     @Override
     public void release() {
         checkHeld();
-        references--;
+        if (--references == 0) {
+            descriptor.release();
+        }
     }
 
     private void checkHeld() {

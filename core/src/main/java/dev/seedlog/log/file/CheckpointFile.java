@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointFile {
 
     private final Disk disk;
+    private final DiskQueue queue;
     private final String directory;
     private final String name;
     private final Supplier<byte[]> content;
@@ -25,7 +26,13 @@ public final class CheckpointFile {
 
     /** Creates a checkpoint. {@code content} returns its bytes when a write begins. */
     public CheckpointFile(Disk disk, String directory, String name, Supplier<byte[]> content) {
+        this(disk, DiskQueue.unlimited(), directory, name, content);
+    }
+
+    /** Creates a checkpoint whose writes wait for room in a queue. */
+    public CheckpointFile(Disk disk, DiskQueue queue, String directory, String name, Supplier<byte[]> content) {
         this.disk = disk;
+        this.queue = queue;
         this.directory = directory;
         this.name = name;
         this.content = content;
@@ -49,7 +56,7 @@ public final class CheckpointFile {
     }
 
     private void begin() {
-        replacement = FileReplacement.start(disk, directory, name, content.get(), this::onReplaced);
+        replacement = FileReplacement.start(disk, queue, directory, name, content.get(), this::onReplaced);
         writing = true;
         List<DiskDone> taken = waiting;
         waiting = served;

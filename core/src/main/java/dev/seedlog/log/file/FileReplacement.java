@@ -16,7 +16,7 @@ public final class FileReplacement {
 
     /** The steps. Each one leads to the next; FAILED can follow the first two. */
     enum State {
-        /** The new content is written under the temporary name and being flushed. */
+        /** The new content waits for the queue, or is written under the temporary name and being flushed. */
         FLUSHING_FILE,
         /** The file has its name; the directory is being flushed. */
         FLUSHING_DIRECTORY,
@@ -49,10 +49,22 @@ public final class FileReplacement {
      * @throws DiskException if the first write fails; then {@code done} is not called
      */
     public static FileReplacement start(Disk disk, String directory, String name, byte[] content, DiskDone done) {
+        return start(disk, DiskQueue.unlimited(), directory, name, content, done);
+    }
+
+    /** Starts a replacement when the queue has room for its flush. */
+    public static FileReplacement start(Disk disk, DiskQueue queue, String directory, String name, byte[] content,
+            DiskDone done) {
         FileReplacement replacement = new FileReplacement(disk, directory, directory + "/" + name, done);
-        replacement.file = SmallFiles.writeTemporary(disk, replacement.path, content);
-        replacement.file.flush((generation, end, failure) -> replacement.onFileFlushed(failure));
+        queue.submit(() -> replacement.write(queue, content), failure -> replacement.end(State.FAILED, failure));
         return replacement;
+    }
+
+    private void write(DiskQueue queue, byte[] content) {
+        if (state != State.ABANDONED) {
+            file = SmallFiles.writeTemporary(disk, path, content);
+            queue.flush(file, (generation, end, failure) -> onFileFlushed(failure));
+        }
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.log.file.BadSectors;
 import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
+import dev.seedlog.log.file.DiskQueue;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metric.MetricTimer;
 import java.util.List;
@@ -29,6 +30,8 @@ public final class LogContext {
     private final UnsafeBuffer indexChunk = new UnsafeBuffer(new byte[INDEX_CHUNK_BYTES]);
     private final BadSectors badSectors = new BadSectors();
     private final OpenLogFiles openFiles;
+    private final DiskQueue flushQueue;
+    private final DiskQueue prefetchQueue;
     private final PendingRolls rolls;
     private final SegmentBudget segments;
     private final MetricTimer flushes;
@@ -47,8 +50,13 @@ public final class LogContext {
         this.checkpoints = checkpoints;
         this.random = env.random().fork("log");
         this.scan = new BatchScan(env.faults());
-        this.openFiles = new OpenLogFiles(limits.maxOpenFiles());
-        this.rolls = new PendingRolls(limits.maxOpenFiles());
+        this.openFiles = new OpenLogFiles(limits.files(), env.timers());
+        if (env.disk() instanceof ReclaimingDisk reclaiming) {
+            reclaiming.reclaimFrom(openFiles);
+        }
+        this.flushQueue = new DiskQueue(limits.files().maxFlushes());
+        this.prefetchQueue = new DiskQueue(limits.files().maxPrefetches());
+        this.rolls = new PendingRolls(limits.files().maxIdleFiles());
         this.segments = new SegmentBudget(limits.segmentHeapBytes(), env.clock());
         this.flushes = new MetricTimer(env.clock()::nanoTime);
         this.space = new DirectorySpace(env.disk(), health, limits);
@@ -122,6 +130,21 @@ public final class LogContext {
     /** The unreadable sectors of segments and indexes. */
     public BadSectors badSectors() {
         return badSectors;
+    }
+
+    /** The queue for the flushes of all files of the logs. */
+    public DiskQueue flushQueue() {
+        return flushQueue;
+    }
+
+    /** The queue for the prefetches of readers. */
+    public DiskQueue prefetchQueue() {
+        return prefetchQueue;
+    }
+
+    /** Whether a response may keep another file open. */
+    public boolean canHoldFile() {
+        return openFiles.canHoldFile();
     }
 
     OpenLogFiles openFiles() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file of a log that is closed while it is not used, because thousands of partitions have more files than a process
- * may open. File regions and running flushes are not affected.
+ * may open. It stays open while it has regions: they would not notice a truncation through another descriptor.
  */
 final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
@@ -22,10 +22,12 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     private final OpenLogFiles openFiles;
     private String path;
     private @Nullable DiskFile open;
+    private HeldFiles.@Nullable Entry regions;
     /** Truncations that were done through earlier descriptors. */
     private long earlierTruncations;
     private long changes;
     private long flushedChanges;
+    private int runningFlushes;
     private boolean flushing;
     private boolean used;
     private boolean closed;
@@ -53,10 +55,14 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         openFiles.opened(this);
     }
 
-    private DiskFile file() {
+    private void requireNotClosed() {
         if (closed) {
             throw new IllegalStateException(path + " is closed");
         }
+    }
+
+    private DiskFile file() {
+        requireNotClosed();
         used = true;
         if (open == null) {
             context.probes().hit("log.file.reopened");
@@ -76,8 +82,34 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
             flushToClose();
             return false;
         }
+        return closeUnlessHeld();
+    }
+
+    @Override
+    boolean closeIfFlushed() {
+        return isFlushed() && closeUnlessHeld();
+    }
+
+    @Override
+    boolean closeBeforeFlush() {
+        if (!isFlushed() && !flushing && !isHeld()) {
+            context.probes().hit("log.file.hard-limit");
+            flushToClose();
+        }
+        return closeUnlessHeld();
+    }
+
+    private boolean closeUnlessHeld() {
+        if (open == null || isHeld()) {
+            return false;
+        }
         closeForNow();
         return true;
+    }
+
+    @Override
+    public boolean isHeld() {
+        return runningFlushes > 0 || open != null && open.isHeld();
     }
 
     /** Whether all writes are flushed. */
@@ -114,6 +146,10 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         open.close();
         open = null;
         openFiles.closed(this);
+        if (regions != null) {
+            regions.onClosed();
+            regions = null;
+        }
     }
 
     void renamed(String newPath) {
@@ -154,19 +190,51 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
     @Override
     public void flush(FlushDone done) {
+        requireNotClosed();
+        context.flushQueue().submit(() -> {
+            if (closed) {
+                flushClosed(done);
+            } else {
+                startFlush(file(), done);
+            }
+        }, failure -> done.onFlushed(truncationGeneration(), 0, failure));
+    }
+
+    /** The file was closed while its flush waited. If the log has also removed it, it needs no flush. */
+    private void flushClosed(FlushDone done) {
+        if (!context.disk().exists(path)) {
+            done.onFlushed(earlierTruncations, 0, null);
+            return;
+        }
+        DiskFile file = context.disk().open(path, OpenMode.READ_WRITE);
+        try {
+            startFlush(file, done);
+        } finally {
+            file.close();
+        }
+    }
+
+    private void startFlush(DiskFile file, FlushDone done) {
         long covered = changes;
         long earlier = earlierTruncations;
-        file().flush((generation, end, failure) -> {
+        context.flushQueue().flush(file, (generation, end, failure) -> {
+            runningFlushes--;
             if (failure == null) {
                 flushedChanges = Math.max(flushedChanges, covered);
             }
             done.onFlushed(earlier + generation, end, failure);
         });
+        runningFlushes++;
     }
 
     @Override
     public FileRegion region(long position, int length) {
-        return file().region(position, length);
+        FileRegion region = file().region(position, length);
+        if (regions == null) {
+            regions = openFiles.held().newEntry(file());
+        }
+        regions.onRegion();
+        return region;
     }
 
     @Override

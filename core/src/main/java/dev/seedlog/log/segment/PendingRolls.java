@@ -1,8 +1,8 @@
 package dev.seedlog.log.segment;
 
 /**
- * Limits the rolls of a shard's logs that are not flushed yet. Each keeps several files open that cannot be closed
- * before. Clients decide when segments roll, by sizes and timestamps, so one request could use up all descriptors.
+ * Limits the rolls of a shard's logs that are not flushed yet. Each needs several files and flushes.
+ * Clients decide when segments roll, by sizes and timestamps, so one request could displace all other open files.
  * At the limit, segments grow beyond their settings until earlier rolls are flushed.
  */
 public final class PendingRolls {

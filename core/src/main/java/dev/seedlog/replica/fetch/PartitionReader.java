@@ -3,6 +3,7 @@ package dev.seedlog.replica.fetch;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.InvariantViolation;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
@@ -34,6 +35,8 @@ public final class PartitionReader {
 
     /** The limit for the records from an object store in one read. Unlike local ones, they take memory. */
     private static final long MAX_REMOTE_BYTES = 8 * 1024 * 1024;
+    /** The limit for local records that one read copies, because responses hold too many files. */
+    private static final long MAX_COPIED_BYTES = 1024 * 1024;
 
     private final PartitionLookup lookup;
     private final ReplicaSelector selector;
@@ -263,11 +266,14 @@ public final class PartitionReader {
                 boolean first = result.sizeBytes() == 0;
                 long bytesLeft = Math.min(request.maxBytes() - result.sizeBytes(),
                         partition.requested().wanted().partitionMaxBytes());
+                boolean copies = !partition.requireServed().log().canHoldFile();
                 if (partition.isOnlyRemote()) {
                     bytesLeft = Math.min(bytesLeft, MAX_REMOTE_BYTES - result.heapBytes());
+                } else if (copies) {
+                    bytesLeft = Math.min(bytesLeft, MAX_COPIED_BYTES - result.heapBytes());
                 }
                 if (first || bytesLeft > 0) {
-                    read(request.reader(), partition, (int) Math.max(0, bytesLeft), first);
+                    read(request.reader(), partition, (int) Math.max(0, bytesLeft), first, copies);
                 }
             }
             if (partition.error() == ErrorCode.NONE) {
@@ -278,7 +284,8 @@ public final class PartitionReader {
         }
     }
 
-    private void read(FetchReader reader, FetchedPartition partition, int maxBytes, boolean minOneBatch) {
+    private void read(FetchReader reader, FetchedPartition partition, int maxBytes, boolean minOneBatch,
+            boolean copies) {
         long offset = partition.requested().wanted().fetchOffset();
         ServedPartition served = partition.requireServed();
         try {
@@ -292,10 +299,13 @@ public final class PartitionReader {
                 partition.fail(ErrorCode.OFFSET_OUT_OF_RANGE);
                 return;
             }
+            read = copies ? read.copied() : read;
             partition.found(read, reader.committedOnly() ? abortedTransactions(served.log(), offset, read) : null);
             if (read.sizeBytes() > 0 && served instanceof PartitionFollower) {
                 selector.servedByFollower();
             }
+        } catch (DiskException e) {
+            partition.fail(ErrorCode.KAFKA_STORAGE_ERROR);
         } catch (LogDirectoryOffline | CorruptFileException e) {
             ErrorCode error = lookup.errorOf(e);
             if (e instanceof CorruptFileException && reader.isFollower()) {

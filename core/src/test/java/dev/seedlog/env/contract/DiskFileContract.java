@@ -211,6 +211,7 @@ public abstract class DiskFileContract extends WorldTest {
     void aRegionKeepsItsFileOpenUntilItsLastReference() {
         run(shard, env -> {
             Files.append(file, bytes(1000, 1));
+            assertFalse(file.isHeld());
             FileRegion region = file.region(10, 100);
             region.retain();
             file.close();
@@ -219,7 +220,9 @@ public abstract class DiskFileContract extends WorldTest {
             byte[] target = new byte[100];
             assertEquals(100, region.read(0, new UnsafeBuffer(target), 0, 100));
             assertArrayEquals(Arrays.copyOfRange(bytes(1000, 1), 10, 110), target);
+            assertTrue(file.isHeld());
             region.release();
+            assertFalse(file.isHeld());
         });
     }
 

@@ -19,9 +19,10 @@ public final class DiskErrors {
         return new DiskException(kindOf(failure), path, tried + " failed (" + reasonOf(failure) + ")", failure);
     }
 
-    /** The error of a failed flush. */
+    /** The error of a failed flush. That of a directory needs a descriptor first. */
     static DiskException ofFlush(String path, IOException failure) {
-        return new DiskException(Kind.FLUSH_FAILED, path, "flushing failed (" + reasonOf(failure) + ")", failure);
+        Kind kind = kindOf(failure) == Kind.TOO_MANY_OPEN_FILES ? Kind.TOO_MANY_OPEN_FILES : Kind.FLUSH_FAILED;
+        return new DiskException(kind, path, "flushing failed (" + reasonOf(failure) + ")", failure);
     }
 
     /**
@@ -53,6 +54,9 @@ public final class DiskErrors {
             return Kind.ACCESS_DENIED;
         }
         String reason = reasonOf(failure);
+        if (reason.contains("Too many open files") || reason.contains("No file descriptors available")) {
+            return Kind.TOO_MANY_OPEN_FILES;
+        }
         if (reason.contains("No space left") || reason.contains("quota exceeded")) {
             return Kind.NO_SPACE;
         }

@@ -151,6 +151,11 @@ final class RealDiskFile implements DiskFile {
     }
 
     @Override
+    public boolean isHeld() {
+        return file.references() > (closed ? 0 : 1);
+    }
+
+    @Override
     public boolean takeRegionFailure() {
         return file.takeRegionFailure();
     }

@@ -115,6 +115,10 @@ final class SharedFile implements OpenFiles.Entry {
         return flushFailure;
     }
 
+    int references() {
+        return references.get();
+    }
+
     void retain() {
         references.incrementAndGet();
     }

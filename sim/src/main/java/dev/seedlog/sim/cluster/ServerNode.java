@@ -247,6 +247,8 @@ public final class ServerNode {
             Stream.ofNullable(current.get(RunSettings.STORE_URL)).filter(url -> !url.isBlank())
                     .map(url -> (url.startsWith("/") ? "file://" : "") + url.replaceAll("/+$", "") + "/")
                     .forEach(storeUrls::add);
+            node.disk().descriptors().limit(Integer.parseInt(
+                    setting(BrokerConfigKeys.SEEDLOG_MAX_OPEN_FILES.name(), String.valueOf(Integer.MAX_VALUE))));
             NodeProgram program = factory.create(current, metadata);
             shards.clear();
             node.start(Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1")), (env, control) -> {

@@ -203,6 +203,9 @@ public final class SwarmDraw {
         Map<String, String> node = new TreeMap<>();
         node.put(RunSettings.SHARDS, String.valueOf(shards));
         node.put("seedlog.log.open.files", String.valueOf(openFiles));
+        if (openFiles != DEFAULT_OPEN_FILES) {
+            node.put("seedlog.max.open.files", "1024");
+        }
         node.put(RunSettings.FLUSHED_ACKS, String.valueOf(chance(50)));
         // Records of a client whose clock is ahead by hours must be accepted.
         node.put("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE));

@@ -136,6 +136,11 @@ public final class LyingFlushes implements NodeProgram {
         }
 
         @Override
+        public boolean isHeld() {
+            return file.isHeld();
+        }
+
+        @Override
         public boolean takeRegionFailure() {
             return file.takeRegionFailure();
         }

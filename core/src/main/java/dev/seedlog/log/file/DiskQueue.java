@@ -1,0 +1,84 @@
+package dev.seedlog.log.file;
+
+import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.DiskDone;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.env.DiskFile;
+import dev.seedlog.env.FlushDone;
+import java.util.ArrayDeque;
+
+/**
+ * Limits concurrent flushes or prefetches. Each keeps a file open, and thousands of logs may request one in the same
+ * turn. Further operations wait in order, and need no descriptor until they start.
+ */
+public final class DiskQueue {
+
+    private final int maxRunning;
+    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
+    private int running;
+
+    public DiskQueue(int maxRunning) {
+        this.maxRunning = maxRunning;
+    }
+
+    /** A queue in which no operation waits, for files whose number does not grow with the partitions. */
+    public static DiskQueue unlimited() {
+        return new DiskQueue(Integer.MAX_VALUE);
+    }
+
+    /** Whether the limit of running operations is reached. */
+    public boolean isFull() {
+        return running >= maxRunning;
+    }
+
+    /**
+     * Runs {@code start} now or when there is room. It may call {@link #flush} or {@link #prefetch} once.
+     *
+     * @param onLateFailure gets the exception of a start that has waited
+     * @throws DiskException if a start fails that has not waited
+     */
+    public void submit(Runnable start, DiskDone onLateFailure) {
+        if (!isFull() && waiting.isEmpty()) {
+            start.run();
+            return;
+        }
+        await(() -> {
+            try {
+                start.run();
+            } catch (DiskException e) {
+                onLateFailure.onDone(e);
+            }
+        });
+    }
+
+    /** Calls back when this full queue has room again. */
+    public void await(Runnable onRoom) {
+        waiting.add(onRoom);
+    }
+
+    /** Starts a flush that has room. */
+    public void flush(DiskFile file, FlushDone done) {
+        file.flush((generation, end, failure) -> {
+            running--;
+            done.onFlushed(generation, end, failure);
+            startWaiting();
+        });
+        running++;
+    }
+
+    /** Starts a prefetch that has room. */
+    public void prefetch(DiskFile file, FileRegion region, DiskDone done) {
+        file.prefetch(region, failure -> {
+            running--;
+            done.onDone(failure);
+            startWaiting();
+        });
+        running++;
+    }
+
+    private void startWaiting() {
+        while (!isFull() && !waiting.isEmpty()) {
+            waiting.remove().run();
+        }
+    }
+}

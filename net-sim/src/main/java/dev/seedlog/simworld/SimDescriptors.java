@@ -1,0 +1,33 @@
+package dev.seedlog.simworld;
+
+import dev.seedlog.env.DiskException;
+import org.jspecify.annotations.Nullable;
+
+/** A machine's limit for the open files and connections of each process ({@code ulimit -n}). Only files fail at it. */
+public final class SimDescriptors {
+
+    private int max = Integer.MAX_VALUE;
+    private int rejectedOpens;
+
+    /** Sets the limit, also for running processes. */
+    public void limit(int newMax) {
+        max = newMax;
+    }
+
+    int max() {
+        return max;
+    }
+
+    /** The number of operations that have failed at the limit. */
+    public int rejectedOpens() {
+        return rejectedOpens;
+    }
+
+    @Nullable DiskException failureOfOpen(String path, SimProcess process) {
+        if (process.descriptors() < max) {
+            return null;
+        }
+        rejectedOpens++;
+        return new DiskException(DiskException.Kind.TOO_MANY_OPEN_FILES, path, "cannot open", null);
+    }
+}

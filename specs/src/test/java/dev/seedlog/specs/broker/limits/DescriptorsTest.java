@@ -1,0 +1,127 @@
+package dev.seedlog.specs.broker.limits;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.Batches;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.WireClient;
+import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.specs.broker.OnOneAndThreeShards;
+import dev.seedlog.specs.broker.SingleNodeTest;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A node with few file descriptors serves all its replicas. The simulated process cannot exceed their number. */
+@OnOneAndThreeShards
+class DescriptorsTest extends SingleNodeTest {
+
+    private static final int PARTITIONS = 160;
+
+    @Override
+    protected void configure(SimulatedCluster.Builder builder) {
+        builder.config("seedlog.max.open.files", "256").config("log.retention.ms", "-1");
+    }
+
+    /** Appends a batch to each partition in one request. */
+    private void produceToAll(int offset) {
+        byte[] batch = DataPath.bytes(Batches.at(DataPath.NOW + 10L * offset).records(1, 1));
+        var topic = ProduceRequest.TopicProduceData.builder().name("t").partitionData(IntStream.range(0, PARTITIONS)
+                .mapToObj(index -> ProduceRequest.PartitionProduceData.builder().index(index)
+                        .records(Payload.of(BufferSlice.of(batch))).build())
+                .toList());
+        ProduceResponse response = client.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder()
+                .acks(DataPath.ALL).timeoutMs(30_000).topicData(List.of(topic.build())).build(), ProduceResponse::read);
+        response.responses().get(0).partitionResponses().forEach(each -> assertEquals(offset, each.baseOffset()));
+    }
+
+    private static FetchRequest.Builder fetchAll(long offset) {
+        return DataPath.fetchRequest("t", IntStream.range(0, PARTITIONS).mapToObj(index -> DataPath.from(index, offset))
+                .toArray(FetchRequest.FetchPartition[]::new));
+    }
+
+    private static void assertAllBeginAt(long offset, FetchResponse response) {
+        assertEquals(Collections.nCopies(PARTITIONS, offset),
+                DataPath.partitions(response).stream().map(each -> DataPath.baseOffsets(each).get(0)).toList());
+    }
+
+    @Test
+    void consumersThatStallInDifferentSegmentsDoNotStopAnother() {
+        int records = 300;
+        createTopic("t", PARTITIONS, "segment.ms", "1");
+        List<WireClient> stalled = new ArrayList<>();
+        for (int segment = 0; segment < 4; segment++) {
+            byte[] batch = DataPath.bytes(Batches.at(DataPath.NOW + 1_000 * segment).records(records, 1));
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                assertEquals(0, DataPath.produce(client, "t", partition, batch).errorCode());
+            }
+            WireClient consumer = node.connect();
+            consumer.pauseReads();
+            consumer.send(Api.FETCH, DataPath.FETCH_VERSION, fetchAll(segment * records).build());
+            stalled.add(consumer);
+            cluster.runFor(Duration.ofMillis(100));
+        }
+
+        assertAllBeginAt(0, DataPath.fetch(client, fetchAll(0)));
+
+        for (int segment = 0; segment < stalled.size(); segment++) {
+            stalled.get(segment).resumeReads();
+            assertAllBeginAt(segment * records,
+                    stalled.get(segment).receive(Api.FETCH, DataPath.FETCH_VERSION, FetchResponse::read));
+        }
+        assertEquals(0, node.disk().descriptors().rejectedOpens());
+    }
+
+    @Test
+    void flushesOfAllReplicasWaitForDescriptorsAndAreDurable() {
+        restartWith("seedlog.fsync.acks", "true");
+        createTopic("t", PARTITIONS);
+        produceToAll(0);
+
+        node.powerCut();
+        startAgain();
+        cluster.awaitUntil(() -> DataPath.partitions(DataPath.fetch(client, fetchAll(0))).stream()
+                .allMatch(partition -> partition.highWatermark() == 1));
+
+        assertAllBeginAt(0, DataPath.fetch(client, fetchAll(0)));
+        assertEquals(0, node.disk().descriptors().rejectedOpens());
+    }
+
+    @Test
+    void writesContinueWhileNoFileCanBeFlushed() {
+        createTopic("t", PARTITIONS, "segment.ms", "1");
+        node.stickDisk();
+        produceToAll(0);
+        produceToAll(1);
+
+        node.unstickDisk().stop().powerCut();
+        startAgain();
+
+        assertAllBeginAt(1, DataPath.fetch(client, fetchAll(1)));
+        assertEquals(0, node.disk().descriptors().rejectedOpens());
+    }
+
+    @Test
+    void logsGiveWayWhenOthersUseUpTheDescriptorsOfTheProcess() {
+        createTopic("t", PARTITIONS, "segment.ms", "1");
+        produceToAll(0);
+
+        node.disk().descriptors().limit(130);
+        produceToAll(1);
+        cluster.runFor(Duration.ofSeconds(10));
+
+        assertAllBeginAt(1, DataPath.fetch(client, fetchAll(1)));
+        assertTrue(node.disk().descriptors().rejectedOpens() > 0);
+    }
+}
