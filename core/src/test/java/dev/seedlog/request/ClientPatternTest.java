@@ -8,6 +8,7 @@ import com.google.re2j.Pattern;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClientPatternTest {
@@ -21,10 +22,21 @@ class ClientPatternTest {
         assertFalse(ClientPattern.compile("(.*)*(.*)*x").matches("a".repeat(1_000)));
     }
 
+    /** librdkafka sends all patterns of a subscription as one expression. */
+    @Test
+    void alternativesAddTheirCosts() {
+        String uuid = "\\.[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
+        assertTrue(ClientPattern.compile("(^orders" + uuid + ")|(^refunds" + uuid + ")|(^invoices" + uuid + ")")
+                .matches("refunds.0f8fad5b-d9cb-469f-a165-70867728950e"));
+        List<String> tenants = IntStream.range(0, 400).mapToObj(number -> "(^tenant-" + number + "\\..*)").toList();
+        assertTrue(ClientPattern.compile(String.join("|", tenants)).matches("tenant-5.orders"));
+    }
+
     @Test
     void costlyExpressionsAreRejectedBeforeTheyAreCompiled() {
         for (String expression : List.of("((a{1000}){1000}){1000}", "(a{1,1000}[)]){1000}", "(a{1000})\\Q\\E{1000}",
-                "a{1000}(?s){1000}", "(".repeat(900) + "a" + ")".repeat(900), "a".repeat(2_001), "\\pL".repeat(100),
+                "a{1000}(?s){1000}", "(".repeat(900) + "a" + ")".repeat(900), "a".repeat(8_001), "a?".repeat(2_001),
+                "[+-[:]((a{1000}){1000}):]]", "\\pL".repeat(200),
                 "(?i)\u1c80", "(?si)[B-\\x{FFFF}]", "a{99999999999999999999}", "(")) {
             assertThrows(IllegalArgumentException.class, () -> ClientPattern.compile(expression), expression);
         }
@@ -33,14 +45,17 @@ class ClientPatternTest {
     @Test
     void theLargestExpressionsFitTheStack() {
         assertTrue(ClientPattern.compile("a{0,1000}b{0,900}").matches("a".repeat(1_000)));
-        assertTrue(ClientPattern.compile("a?".repeat(1_000)).matches("a"));
+        assertTrue(ClientPattern.compile("a?".repeat(2_000)).matches("a"));
+        assertTrue(ClientPattern.compile("()".repeat(1_000)).matches(""));
         assertTrue(ClientPattern.compile("(".repeat(100) + "a" + ")*".repeat(100)).matches("aa"));
     }
 
     @Test
     void theSizeBoundsTheCompiledProgram() {
         List<String> parts = List.of("a", ".", "(", "(?:", ")", ")", "(?s)", "[)]", "\\)", "\\\\", "\\Q", "\\E", "|",
-                "*", "?", "{9}", "{2,9}", "{9,}", "{0}", "{", "}");
+                "*", "?", "{9}", "{2,9}", "{9,}", "{0}", "{", "}", "[", "]", "^", "-", "[:", ":]", "[:alpha:]", "{09}",
+                "(a{9})",
+                "(?P<n>", "\\x{41}", "\\b", "\\");
         RandomSource random = new SeededRandom(1);
         for (int i = 0; i < 20_000; i++) {
             StringBuilder expression = new StringBuilder();
