@@ -14,6 +14,7 @@ import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.ReplicaLimitField;
 import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.metadata.VersionRange;
 import dev.seedlog.wire.Api;
@@ -100,6 +101,7 @@ public final class BrokerRegistrationHandler {
                 .endPoints(endpoints(request))
                 .features(features)
                 .rack(request.rack())
+                .unknownTaggedFields(ReplicaLimitField.of(ReplicaLimitField.in(request.unknownTaggedFields())))
                 .fenced(!sameProcess || requireNonNull(existing).fenced())
                 .inControlledShutdown(sameProcess && requireNonNull(existing).inControlledShutdown());
         if (image.metadataVersion().hasDirectories()) {

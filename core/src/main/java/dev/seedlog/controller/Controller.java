@@ -257,7 +257,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     public void report(MetricReport report, long nowNanos) {
         sessions.report(report, nowNanos);
         mutations.report(report, nowNanos);
-        budget.report(report, usage);
+        budget.report(report, image, usage);
     }
 
     /** Sets the time over which clients accumulate unused {@code controller_mutation_rate}. */

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.Clock;
 import dev.seedlog.machine.StateBudget;
+import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.metadata.TopicRecord;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ public final class MetadataBudget {
      * Divides the limit among the accounts.
      *
      * @param maxBytes {@code seedlog.metadata.max.bytes}
-     * @param maxReplicas {@code seedlog.broker.max.replicas}
+     * @param maxReplicas {@code seedlog.broker.max.replicas}, for brokers that announce no limit
      */
     public MetadataBudget(long maxBytes, long maxReplicas, Clock clock) {
         long share = maxBytes / SHARES;
@@ -60,7 +62,19 @@ public final class MetadataBudget {
             MetadataCharges.of(image, record)
                     .forEach((account, charge) -> growth.merge(account, Math.max(0, charge), Long::sum));
         }
-        growth.forEach((account, added) -> requireNonNull(budgets.get(account.kind())).admit(usage.of(account), added));
+        growth.forEach((account, added) -> {
+            long limit = limitOf(account, image);
+            String reason = account.kind() == MetadataAccount.Kind.REPLICAS
+                    ? " This is the limit of broker " + account.name() + "." : "";
+            requireNonNull(budgets.get(account.kind())).admit(usage.of(account), limit, added, reason);
+        });
+    }
+
+    private long limitOf(MetadataAccount account, MetadataImage image) {
+        long ofKind = requireNonNull(budgets.get(account.kind())).max();
+        BrokerImage broker = account.kind() == MetadataAccount.Kind.REPLICAS
+                ? image.cluster().broker(Integer.parseInt(account.name())) : null;
+        return broker == null ? ofKind : broker.maxReplicas().orElse(ofKind);
     }
 
     private static boolean createsOnlyInternalTopics(List<MetadataRecord> records) {
@@ -69,7 +83,11 @@ public final class MetadataBudget {
         return !created.isEmpty() && INTERNAL_TOPICS.containsAll(created);
     }
 
-    void report(MetricReport report, MetadataUsage usage) {
-        budgets.forEach((kind, budget) -> budget.report(report, usage.maxOf(kind)));
+    /** Reports the fullest account of each kind. */
+    void report(MetricReport report, MetadataImage image, MetadataUsage usage) {
+        budgets.forEach((kind, budget) -> usage.byAccount().keySet().stream().filter(account -> account.kind() == kind)
+                .max(Comparator.comparingDouble(account -> (double) usage.of(account) / limitOf(account, image)))
+                .ifPresentOrElse(account -> budget.report(report, usage.of(account), limitOf(account, image)),
+                        () -> budget.report(report, 0, budget.max())));
     }
 }

@@ -17,12 +17,6 @@ record MetadataUsage(TreePMap<MetadataAccount, Long> byAccount) {
         return byAccount.getOrDefault(account, 0L);
     }
 
-    /** The size of the largest account of a kind. */
-    long maxOf(MetadataAccount.Kind kind) {
-        return byAccount.entrySet().stream().filter(account -> account.getKey().kind() == kind)
-                .mapToLong(Map.Entry::getValue).max().orElse(0);
-    }
-
     /** The usage after a record is applied to the image of this usage. */
     MetadataUsage after(MetadataImage image, MetadataRecord record) {
         TreePMap<MetadataAccount, Long> next = byAccount;

@@ -30,7 +30,7 @@ public final class StateBudget {
     /**
      * @param resource the name in metrics and errors
      * @param key the setting from which the limit is derived
-     * @param max returns the limit of each account
+     * @param max returns the limit of an account that has none of its own
      */
     public StateBudget(String resource, ConfigKey key, LongSupplier max, Clock clock) {
         this.resource = resource;
@@ -39,8 +39,8 @@ public final class StateBudget {
         this.clock = clock;
     }
 
-    /** The limit of each account. */
-    long max() {
+    /** The limit of an account that has none of its own. */
+    public long max() {
         return max.getAsLong();
     }
 
@@ -52,11 +52,12 @@ public final class StateBudget {
     /**
      * Admits growth of an account. No growth is always admitted, also above the limit.
      *
+     * @param reason empty, or a space and sentences that explain the account's limit
      * @throws RejectedException with POLICY_VIOLATION if it would exceed the limit
      */
-    public void admit(long used, long growth) {
-        if (growth > 0 && used + growth > max()) {
-            throw rejection(used, max(), growth, "");
+    public void admit(long used, long limit, long growth, String reason) {
+        if (growth > 0 && used + growth > limit) {
+            throw rejection(used, limit, growth, reason);
         }
     }
 
@@ -70,12 +71,8 @@ public final class StateBudget {
                 "The request exceeds the budget " + resource + details);
     }
 
-    /** Reports the budget with the size of its largest account. */
-    public void report(MetricReport report, long used) {
-        report(report, used, max());
-    }
-
-    void report(MetricReport report, long used, long limit) {
+    /** Reports the budget with the size and the limit of its fullest account. */
+    public void report(MetricReport report, long used, long limit) {
         BudgetMetrics.report(report, resource, used, limit, rejections);
     }
 }

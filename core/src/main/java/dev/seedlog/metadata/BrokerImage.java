@@ -6,6 +6,8 @@ import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerFeature;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +95,11 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return DirectoryEpochs.in(registration.unknownTaggedFields());
     }
 
+    /** The number of replicas that the broker can hold; empty if it has not announced that. */
+    public OptionalLong maxReplicas() {
+        return ReplicaLimitField.in(registration.unknownTaggedFields());
+    }
+
     /** Whether a replica in this directory is available. */
     public boolean hasOnlineDirectory(Uuid directory) {
         return DirectoryIds.isOnline(directory, logDirs());
@@ -125,7 +132,8 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         }
         DirectoryEpochs epochs = DirectoryEpochs.in(change.unknownTaggedFields());
         if (!epochs.equals(DirectoryEpochs.NONE)) {
-            changed.unknownTaggedFields(epochs.toFields());
+            changed.unknownTaggedFields(
+                    Stream.concat(epochs.toFields().stream(), ReplicaLimitField.of(maxReplicas()).stream()).toList());
         }
         return new BrokerImage(changed.build());
     }

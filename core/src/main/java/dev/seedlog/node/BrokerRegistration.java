@@ -11,6 +11,7 @@ import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.ReplicaLimitField;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.replica.Replicas;
@@ -18,6 +19,7 @@ import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  * @param logDirs the ids of the online log directories
  * @param previousBrokerEpoch the last broker epoch if no data was lost since, or -1 ({@link #previousEpoch})
  * @param evidence what the controller needs to find lost and unassigned logs
+ * @param maxReplicas the number of replicas that the broker can hold
  */
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
-        @Nullable String rack, List<Uuid> logDirs, long previousBrokerEpoch, Evidence evidence) {
+        @Nullable String rack, List<Uuid> logDirs, long previousBrokerEpoch, Evidence evidence, long maxReplicas) {
 
     private static final short PLAINTEXT = 0;
     private static final long NO_EPOCH = -1;
@@ -78,7 +81,8 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
                 previousEpoch(node.directories().data(), metadata, config.nodeId()),
                 new Evidence(histories, DirectoryEpochTimer.epochsOf(node.directories().data()),
-                        UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId())));
+                        UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId())),
+                NodeLimits.of(node.env(), config).replicas());
     }
 
     /**
@@ -114,7 +118,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
      */
     public BrokerRegistration again(BrokerRegistration now) {
         return hasLostNothing() ? now : new BrokerRegistration(now.brokerId, now.clusterId, now.listeners, now.rack,
-                now.logDirs, NO_EPOCH, now.evidence);
+                now.logDirs, NO_EPOCH, now.evidence, now.maxReplicas);
     }
 
     private static boolean hasAllData(LogDirectory directory, MetadataImage metadata, BrokerImage registered) {
@@ -180,6 +184,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         }
         fields.addAll(evidence.epochs.toFields());
         fields.addAll(evidence.unassigned.toFields());
+        fields.addAll(ReplicaLimitField.of(OptionalLong.of(maxReplicas)));
         return BrokerRegistrationRequest.builder().brokerId(brokerId).clusterId(clusterId)
                 .incarnationId(incarnationId).listeners(listeners).features(features).rack(rack).logDirs(logDirs)
                 .previousBrokerEpoch(previousBrokerEpoch).unknownTaggedFields(fields).build();

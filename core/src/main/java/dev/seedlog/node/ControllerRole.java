@@ -111,7 +111,8 @@ final class ControllerRole {
         NodeLimits limits = NodeLimits.of(env, config);
         Controller made = new Controller(ControllerSettings.of(clusterId, config.config()),
                 new BrokerConfigSchema(config), env.random().fork("controller"), firstRecords,
-                SupportedFeatures.CURRENT, new MetadataBudget(limits.metadataBytes(), limits.replicas(), env.clock()));
+                SupportedFeatures.CURRENT,
+                new MetadataBudget(limits.metadataBytes(), limits.replicasOfUnknownBrokers(), env.clock()));
         made.saveMutationsFor(Nanos.ofSeconds(config.config().getInt(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_NUM)
                 * config.config().getLong(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS)));
         made.createDelegationTokens(DelegationTokenSettings.of(config.config()));

@@ -65,10 +65,16 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
                 HeapShare.CODECS.of(env.shards().memoryBytes()) / CODEC_BLOCKS / env.shards().count()));
     }
 
-    /** The number of replicas on a broker. A controller assumes that no broker is smaller than itself. */
+    /** The limit that a controller applies to brokers that announce none. Its own size says nothing about theirs. */
+    long replicasOfUnknownBrokers() {
+        return get(BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS, Integer.MAX_VALUE);
+    }
+
+    /** The number of replicas that this broker announces as its limit. */
     long replicas() {
         return get(BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS,
-                Math.min(HeapShare.REPLICAS.of(memoryBytes) / REPLICA_BYTES, (long) (descriptors * REPLICAS_PER_DESCRIPTOR)));
+                Math.min(HeapShare.REPLICAS.of(memoryBytes) / REPLICA_BYTES,
+                        (long) (descriptors * REPLICAS_PER_DESCRIPTOR)));
     }
 
     /** The limits of each shard in each log directory. */

@@ -18,7 +18,7 @@ class BrokerRegistrationTest {
 
     private static BrokerRegistration saying(long previousEpoch, Uuid... directories) {
         return new BrokerRegistration(1, "cluster", List.of(), "rack", List.of(directories), previousEpoch,
-                BrokerRegistration.Evidence.NONE);
+                BrokerRegistration.Evidence.NONE, 1_000);
     }
 
     @Test

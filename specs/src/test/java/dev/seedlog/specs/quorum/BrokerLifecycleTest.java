@@ -60,7 +60,7 @@ class BrokerLifecycleTest {
         var listener = BrokerRegistrationRequest.Listener.builder().name("PLAINTEXT").host(node.host())
                 .port(node.address().port()).build();
         var registration = new BrokerRegistration(1, cluster.clusterId(), List.of(listener), null,
-                broker().logDirs(), -1, BrokerRegistration.Evidence.NONE);
+                broker().logDirs(), -1, BrokerRegistration.Evidence.NONE, 1_000);
         assertEquals(0, cluster.call(node.controllerAddress(), Api.BROKER_REGISTRATION, 4,
                 registration.request(new Uuid(7, 7)), BrokerRegistrationResponse::read).errorCode());
     }
