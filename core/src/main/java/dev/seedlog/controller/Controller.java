@@ -17,6 +17,8 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.request.ClientInfo;
+import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.metadata.NoOpRecord;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
@@ -24,6 +26,7 @@ import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private final Map<Integer, Long> registrationOffsets = new TreeMap<>();
     private final MutationQuotas mutations = new MutationQuotas();
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
+    private Predicate<ClientInfo> isAdministrator = client -> true;
     private MetadataImage image = MetadataImage.EMPTY;
     private @Nullable MetadataImage beforeTransaction;
     private MetadataUsage usage = MetadataUsage.EMPTY;
@@ -75,10 +79,13 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         this.sessions = new BrokerSessions(settings.sessionTimeoutNanos());
     }
 
-    /** The command for a request. */
+    /** The command for a request. It has a user unless a node or an administrator has sent it. */
     public <Q extends WireMessage, A extends WireMessage> Command<MetadataRecord, A> command(
             ControllerCall<Q, A> call, Q request, short version) {
-        return at -> call.decide(new CallContext(this, at, call.client(), version), request);
+        RequestContext context = call.client();
+        Command<MetadataRecord, A> command = at -> call.decide(new CallContext(this, at, context, version), request);
+        return context == null || isAdministrator.test(context.client()) ? command
+                : command.by(context.client().user());
     }
 
     /**
@@ -143,7 +150,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
 
     @Override
     public void admit(Decision<MetadataRecord, ?> decision, @Nullable String user) {
-        budget.admit(image, usage, decision.records());
+        budget.admit(image, usage, decision.records(), user != null);
     }
 
     /**
@@ -263,6 +270,11 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     /** Sets the time over which clients accumulate unused {@code controller_mutation_rate}. */
     public void saveMutationsFor(long nanos) {
         mutations.saveFor(nanos);
+    }
+
+    /** Sets the clients that may use the reserves of the budgets. Without this, all may. */
+    public void reserveFor(Predicate<ClientInfo> administrators) {
+        isAdministrator = administrators;
     }
 
     /** Sets how delegation tokens are created. Without this, they are disabled. */

@@ -22,6 +22,8 @@ public final class MetadataBudget {
     private static final int TOPIC_SHARES = 32;
     private static final int ADMIN_SHARES = 24;
     private static final int TOKEN_SHARES = 8;
+    /** This part of the topics' bytes and of each broker's replicas is kept for administrators. */
+    private static final int RESERVED_PART = 16;
     /** Brokers create these when they are first used. Groups and transactions must work in a full cluster. */
     private static final List<String> INTERNAL_TOPICS = List.of("__consumer_offsets", "__transaction_state");
 
@@ -51,9 +53,10 @@ public final class MetadataBudget {
     /**
      * Admits the records of a decision. A record that shrinks an account makes no room for another one.
      *
+     * @param isOfUser whether a client has asked that is no administrator
      * @throws dev.seedlog.machine.RejectedException if an account would grow beyond its limit
      */
-    void admit(MetadataImage image, MetadataUsage usage, List<MetadataRecord> records) {
+    void admit(MetadataImage image, MetadataUsage usage, List<MetadataRecord> records, boolean isOfUser) {
         if (createsOnlyInternalTopics(records)) {
             return;
         }
@@ -66,6 +69,11 @@ public final class MetadataBudget {
             long limit = limitOf(account, image);
             String reason = account.kind() == MetadataAccount.Kind.REPLICAS
                     ? " This is the limit of broker " + account.name() + "." : "";
+            if (isOfUser
+                    && (account.equals(MetadataAccount.TOPICS) || account.kind() == MetadataAccount.Kind.REPLICAS)) {
+                reason += " Another " + limit / RESERVED_PART + " are kept for administrators.";
+                limit -= limit / RESERVED_PART;
+            }
             requireNonNull(budgets.get(account.kind())).admit(usage.of(account), limit, added, reason);
         });
     }

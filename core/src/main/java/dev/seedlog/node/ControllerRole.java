@@ -27,6 +27,7 @@ import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.replica.leader.TurnBudget;
+import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.ClusterIdentity;
@@ -39,6 +40,7 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
+import dev.seedlog.server.security.StandardAuthorizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -115,6 +117,8 @@ final class ControllerRole {
                 new MetadataBudget(limits.metadataBytes(), limits.replicasOfUnknownBrokers(), env.clock()));
         made.saveMutationsFor(Nanos.ofSeconds(config.config().getInt(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_NUM)
                 * config.config().getLong(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS)));
+        Authorizer authorizer = StandardAuthorizer.of(config, () -> committed, env.clock(), env.probes(), memory);
+        made.reserveFor(authorizer::isAdministrator);
         made.createDelegationTokens(DelegationTokenSettings.of(config.config()));
         return made;
     }

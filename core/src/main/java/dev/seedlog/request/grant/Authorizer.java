@@ -1,6 +1,7 @@
 package dev.seedlog.request.grant;
 
 import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
@@ -26,6 +27,12 @@ public interface Authorizer {
     /** Whether a client may perform an operation on at least one resource of a type, which need not exist. */
     default boolean isAllowedOnAny(ClientInfo client, AclOperation operation, ResourceType type) {
         return true;
+    }
+
+    /** Whether a client may alter the cluster or its configuration. */
+    default boolean isAdministrator(ClientInfo client) {
+        return isAllowed(client, AclOperation.ALTER, ResourceType.CLUSTER, AclResource.CLUSTER_NAME)
+                || isAllowed(client, AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER, AclResource.CLUSTER_NAME);
     }
 
     /** Records that a request was denied. */

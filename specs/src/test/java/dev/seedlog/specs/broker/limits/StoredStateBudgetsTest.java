@@ -69,7 +69,8 @@ class StoredStateBudgetsTest extends SingleNodeTest {
                         "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,USERS:SASL_PLAINTEXT")
                 .config("listener.name.users.sasl.enabled.mechanisms", "PLAIN")
                 .config("listener.name.users.plain.sasl.jaas.config",
-                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_mallory=secret;");
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_mallory=secret"
+                                + " user_alice=secret;");
     }
 
     @Override
@@ -126,10 +127,11 @@ class StoredStateBudgetsTest extends SingleNodeTest {
         return configure(ConfigResource.GROUP, "group-" + number, "consumer.session.timeout.ms", value);
     }
 
-    private ErrorCode allow(int user) {
+    /** Allows a user everything on the topics that begin with the user's name. */
+    private ErrorCode allow(String user) {
         return ErrorCode.forCode(client.call(Api.CREATE_ACLS, 3, CreateAclsRequest.builder().creations(List.of(
-                CreateAclsRequest.AclCreation.builder().resourceType((byte) 2).resourceName("t").host("*")
-                        .resourcePatternType((byte) 3).principal("User:" + user).operation((byte) 3)
+                CreateAclsRequest.AclCreation.builder().resourceType((byte) 2).resourceName(user).host("*")
+                        .resourcePatternType((byte) 4).principal("User:" + user).operation((byte) 2)
                         .permissionType((byte) 3).build()))
                 .build(), CreateAclsResponse::read)
                 .results().get(0).errorCode());
@@ -172,11 +174,30 @@ class StoredStateBudgetsTest extends SingleNodeTest {
         fill(POLICY_VIOLATION, number -> configureGroup(number, "50000"));
         assertFull("topic-bytes");
         assertEquals(POLICY_VIOLATION, create("another", 1));
-        fill(POLICY_VIOLATION, this::allow);
+        fill(POLICY_VIOLATION, number -> allow("user-" + number));
         assertFull("admin-bytes");
 
         awaitGroupCoordinators();
         assertEquals(NONE, commit("readers", 0, ""), "internal topics are created in a full cluster");
+    }
+
+    @Test
+    void theTopicsOfAUserLeaveRoomForThoseOfAnAdministrator() {
+        createTopic("t", 1);
+        assertEquals(NONE, allow("alice"));
+        WireClient administrator = client;
+        client = cluster.connect(new HostPort("broker", 9094),
+                new SaslCredentials(SaslMechanism.PLAIN, "alice", "secret", new SeededRandom(1)));
+        fill(POLICY_VIOLATION, number -> create("alice-" + number, 1));
+        fill(POLICY_VIOLATION,
+                number -> configure(ConfigResource.TOPIC, "alice-0", "retention.ms", "0".repeat(100 * number) + "1"));
+        assertFull("broker-replicas");
+        assertFull("topic-bytes");
+
+        client = administrator;
+
+        assertEquals(NONE, create("orders", 1));
+        assertEquals(NONE, configure(ConfigResource.TOPIC, "t", "retention.bytes", "1000000"));
     }
 
     @Test
