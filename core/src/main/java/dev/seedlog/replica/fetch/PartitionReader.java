@@ -164,7 +164,8 @@ public final class PartitionReader {
                     checkLastEpoch(found, served.log(), wanted);
                 }
                 if (reader.isFollower() && found.isReadable()) {
-                    checkDeletedRecords(found, served.log(), wanted);
+                    checkDeletedRecords(found, served.log(), wanted,
+                            replica.metadata().mayBeElected(reader.brokerId()));
                 }
             } else if (reader.brokerEpoch() >= 0 && !replica.metadata().mayBeElected(reader.brokerId())) {
                 checkEmptyLog(found, served, wanted);
@@ -212,14 +213,21 @@ public final class PartitionReader {
     /**
      * Truncates a follower that ends at this log's start offset: its older records may differ, and their epochs are no
      * longer known. With tiered storage the manifest knows them, and the follower needs it to start again.
+     *
+     * @param isElectable whether the follower is in the ISR or the ELR. Its records are committed then, so it keeps
+     *     them if the store does not know their epoch: it could be elected with the shorter log
      */
     private static void checkDeletedRecords(FetchedPartition found, PartitionLog log,
-            FetchRequest.FetchPartition wanted) {
+            FetchRequest.FetchPartition wanted, boolean isElectable) {
         if (wanted.fetchOffset() == log.logStartOffset() && wanted.logStartOffset() < log.logStartOffset()
                 && wanted.lastFetchedEpoch() < requireNonNull(log.leaderEpochs().earliest()).epoch()) {
             if (!log.tiers().isOnlyRemote(wanted.fetchOffset() - 1)) {
                 found.diverge(log.endOffsetFor(wanted.lastFetchedEpoch()));
-            } else if (log.tiers().epochs().epochOf(wanted.fetchOffset() - 1) != wanted.lastFetchedEpoch()) {
+                return;
+            }
+            int epoch = log.tiers().epochs().epochOf(wanted.fetchOffset() - 1);
+            boolean isKnown = epoch >= 0 && wanted.fetchOffset() <= requireNonNull(log.tiers().remote()).endOffset();
+            if (epoch != wanted.lastFetchedEpoch() && (isKnown || !isElectable)) {
                 found.fail(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
             }
         }

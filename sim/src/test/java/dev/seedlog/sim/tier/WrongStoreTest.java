@@ -224,4 +224,24 @@ class WrongStoreTest {
             t.copyMissing(lost);
         }
     }
+
+    @Test
+    void aFollowerThatMayBeElectedKeepsTheRecordsThatTheStoreLacks() {
+        try (var t = TieredTopic.on(2, "local.retention.ms", "5000")) {
+            SimObjectStore earlier = t.produce(15).awaitLocalStart(10).store.copy();
+            SimulatedNode follower = t.cluster.node(2);
+            t.store.mount(follower.host(), earlier);
+            t.cluster.awaitUntil(() -> t.offset(TieredTopic.EARLIEST_LOCAL) == 15);
+            t.runFor(6_000);
+            t.store.mount(t.leader().host(), earlier);
+
+            t.leader().kill().start().awaitServing();
+            follower.kill().start().awaitServing();
+            t.runFor(3_000);
+
+            assertEquals(0, t.setAsideBatches(follower));
+            t.cluster.brokers().forEach(broker -> t.store.unmount(broker.host()));
+            t.expectReadsFrom(0);
+        }
+    }
 }
