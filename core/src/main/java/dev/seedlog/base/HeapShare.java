@@ -3,52 +3,75 @@ package dev.seedlog.base;
 /**
  * The table that divides a node's heap among its budgets. The shares add up to one heap on a node with both roles. A
  * setting can replace a share, and then the sum is the operator's concern.
+ *
+ * <p>A process has as much direct memory as heap. Connections may have their whole budgets in either, and the direct
+ * shares divide the rest.
  */
 public enum HeapShare {
     /** Topics, ACLs, users and tokens. */
-    METADATA(4, false),
+    METADATA(4, Kind.OWN),
     /** The replicas of a broker, each with one segment. */
-    REPLICAS(12, true),
+    REPLICAS(12, Kind.LENT),
     /** The further segments of all logs. */
-    SEGMENTS(4, false),
+    SEGMENTS(4, Kind.OWN),
     /** Groups with their members and offsets. */
-    GROUPS(8, true),
+    GROUPS(8, Kind.LENT),
     /** Transactional ids. */
-    TRANSACTIONS(4, true),
+    TRANSACTIONS(4, Kind.LENT),
     /** The producer ids in all partitions. */
-    PRODUCERS(8, true),
+    PRODUCERS(8, Kind.LENT),
     /** The usage of client quotas. */
-    QUOTAS(2, false),
+    QUOTAS(2, Kind.OWN),
     /** The blocks of compression codecs. */
-    CODECS(6, false),
+    CODECS(2, Kind.OWN),
+    /** The cached indexes of segments in an object store. */
+    REMOTE_INDEXES(2, Kind.OWN),
+    /** The parts that are being uploaded or verified. */
+    UPLOADS(2, Kind.OWN),
     /** The connections and requests of the controller listeners. */
-    CONTROLLER_CLIENTS(8, false),
+    CONTROLLER_CLIENTS(8, Kind.OWN),
     /** The reserve for the connections and requests of other nodes, which clients cannot take. */
-    NODES(5, false),
+    NODES(5, Kind.OWN),
     /** The connections, requests and fetch sessions of clients, if no other share has room to lend. */
-    CLIENTS(3, false);
+    CLIENTS(3, Kind.OWN),
+    /** The cached records of segments in an object store. */
+    REMOTE_CHUNKS(6, Kind.DIRECT),
+    /** The keys of the logs that are being compacted. */
+    CLEANER_KEYS(4, Kind.DIRECT),
+    /** The responses that followers are receiving. */
+    FOLLOWERS(5, Kind.DIRECT),
+    /** The free buffers that wait for the next frame. */
+    POOLS(4, Kind.DIRECT);
+
+    /** The memory that a share comes from. */
+    enum Kind {
+        /** The heap. */
+        OWN,
+        /** The heap; others borrow the unused part. */
+        LENT,
+        /** Direct memory. */
+        DIRECT
+    }
 
     /** The number of parts in a heap. */
     static final int PARTS = 64;
     private static final int MAX_CLIENT_PARTS = 32;
-    private static final int REMOTE_READ_PARTS = 8;
 
     private final int parts;
-    private final boolean isLent;
+    private final Kind kind;
 
-    HeapShare(int parts, boolean isLent) {
+    HeapShare(int parts, Kind kind) {
         this.parts = parts;
-        this.isLent = isLent;
+        this.kind = kind;
+    }
+
+    Kind kind() {
+        return kind;
     }
 
     /** This share of a heap, in bytes. */
     public long of(long heapBytes) {
         return heapBytes / PARTS * parts;
-    }
-
-    /** The cache of records from an object store. Its used part counts as stored state, which clients cannot borrow. */
-    public static long remoteReadBytes(long heapBytes) {
-        return heapBytes / PARTS * REMOTE_READ_PARTS;
     }
 
     /** The memory of clients on a node with little stored state: half of the heap. */
@@ -64,7 +87,7 @@ public enum HeapShare {
     public static long clientBytes(long heapBytes, long stateBytes) {
         long unusedBytes = -stateBytes;
         for (HeapShare share : values()) {
-            unusedBytes += share.isLent ? share.of(heapBytes) : 0;
+            unusedBytes += share.kind == Kind.LENT ? share.of(heapBytes) : 0;
         }
         return Math.min(maxClientBytes(heapBytes), CLIENTS.of(heapBytes) + Math.max(0, unusedBytes));
     }

@@ -32,11 +32,9 @@ final class CoordinatorLog<T> implements MachineLog<T> {
     private final RecordCodec<T> codec;
     private final Clock clock;
     private final Compression compression;
-    private final BatchBuilder builder;
+    private final Codecs codecs;
     private final CommitTimes commits;
-    private final ExpandableArrayBuffer keyBytes = new ExpandableArrayBuffer();
-    private final ExpandableArrayBuffer valueBytes = new ExpandableArrayBuffer();
-    private final WireWriter writer = new WireWriter();
+    
 
     /**
      * Creates it for the current epoch.
@@ -50,7 +48,7 @@ final class CoordinatorLog<T> implements MachineLog<T> {
         this.codec = codec;
         this.clock = clock;
         this.compression = compression;
-        this.builder = new BatchBuilder(codecs);
+        this.codecs = codecs;
         this.commits = new CommitTimes(clock::nanoTime, commitTimes);
     }
 
@@ -96,7 +94,11 @@ final class CoordinatorLog<T> implements MachineLog<T> {
         if (leader.isEpochEnded() || epoch != leader.leaderEpoch()) {
             return LOST;
         }
-        builder.begin(0, compression);
+        // Reused buffers would keep the size of the largest group, in each partition.
+        BatchBuilder builder = new BatchBuilder(codecs).begin(0, compression);
+        ExpandableArrayBuffer keyBytes = new ExpandableArrayBuffer();
+        ExpandableArrayBuffer valueBytes = new ExpandableArrayBuffer();
+        WireWriter writer = new WireWriter();
         ProducerIdAndEpoch producer = codec.producerOf(records.get(0));
         if (producer != null) {
             builder.producer(producer.id(), producer.epoch(), RecordBatch.NO_SEQUENCE).transactional(true);
@@ -108,8 +110,7 @@ final class CoordinatorLog<T> implements MachineLog<T> {
                     ? new BufferSlice(valueBytes, 0, writer.sizeBytes()) : null;
             builder.append(clock.epochMillis(), key, value);
         }
-        // A copy, because another batch may be built before the end of the turn.
-        AppendOutcome outcome = leader.appendInternal(BufferSlice.of(builder.build().toByteArray()));
+        AppendOutcome outcome = leader.appendInternal(builder.build());
         if (!outcome.accepted()) {
             return LOST;
         }

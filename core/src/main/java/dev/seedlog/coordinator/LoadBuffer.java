@@ -11,8 +11,9 @@ final class LoadBuffer {
 
     /** The initial size. Most partitions are small. */
     private static final int FIRST_BYTES = 4 * 1_024;
+    private static final int KEPT_BYTES = 1_024 * 1_024;
 
-    private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(FIRST_BYTES);
+    private ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(FIRST_BYTES);
     private @Nullable LogLoad<?> holder;
 
     /**
@@ -36,6 +37,9 @@ final class LoadBuffer {
     void release(LogLoad<?> load) {
         if (holder == load) {
             holder = null;
+            if (bytes.capacity() > KEPT_BYTES) {
+                bytes = new ExpandableArrayBuffer(FIRST_BYTES);
+            }
         }
     }
 }

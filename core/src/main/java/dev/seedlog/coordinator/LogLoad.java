@@ -94,7 +94,7 @@ final class LogLoad<T> {
             log.probes().report(LOG,
                     new CoordinatorEvent.CoordinatorUnavailable(log.partition(), position, e.getMessage()));
             log.damage().suspect(position, 0);
-            buffer.release(this);
+            release();
             become(LoadState.FAILED);
         }
         return state;
@@ -102,6 +102,12 @@ final class LogLoad<T> {
 
     /** Cancels the load. */
     void abandon() {
+        release();
+    }
+
+    private void release() {
+        cursor.release();
+        records.release();
         buffer.release(this);
     }
 
@@ -113,7 +119,7 @@ final class LogLoad<T> {
             replayStep();
         }
         if (!moreRead) {
-            buffer.release(this);
+            release();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.seedlog.env;
 
+import dev.seedlog.base.HeapShare;
+
 /**
  * The shards of this node and their mailboxes. A mailbox is bounded, and FIFO for each pair of shards. Messages leave
  * at the end of the turn and arrive in a later turn of the receiver.
@@ -17,6 +19,11 @@ public interface Shards {
     /** The memory that the shards share: the maximum of the heap or of direct memory, whichever is smaller. */
     default long memoryBytes() {
         return DEFAULT_MEMORY_BYTES;
+    }
+
+    /** This shard's equal part of a share of the memory, in bytes. */
+    default long partOf(HeapShare share) {
+        return share.of(memoryBytes()) / count();
     }
 
     /**

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalTier {
     private final PartitionLog log;
-    private final BatchCursor cursor = new BatchCursor();
 
     /**
      * The part of a segment from an offset on.
@@ -186,7 +185,8 @@ public final class LocalTier {
         LogState state = log.state();
         Segment segment = state.segments.get(state.segments.floor(offset));
         state.search(() -> {
-            cursor.wrap(target, targetOffset, BadSectors.readAll(region, target, targetOffset));
+            BatchCursor cursor =
+                    new BatchCursor().wrap(target, targetOffset, BadSectors.readAll(region, target, targetOffset));
             long nextOffset = -1;
             while (cursor.next() == BatchCursor.Step.BATCH && cursor.batch().isCrcValid()) {
                 RecordBatch batch = cursor.batch();

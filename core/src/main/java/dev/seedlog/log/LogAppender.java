@@ -52,6 +52,7 @@ final class LogAppender {
         }
         checkWhole(offset + lengthBytes, batches);
         if (lengthBytes > log.config.segmentBytes()) {
+            releaseViews();
             return AppendResult.rejected(AppendStatus.RECORD_LIST_TOO_LARGE);
         }
         rollIfNeeded(lengthBytes, timestampMs, queuedEndOffset, next - 1);
@@ -68,6 +69,7 @@ final class LogAppender {
             if (status != AppendStatus.APPENDED) {
                 Invariant.check(next == queuedEndOffset, "log-one-producer-batch", log.partition,
                         "a batch at offset %d is rejected, but the append began at %d", next, queuedEndOffset);
+                releaseViews();
                 return rejected(status);
             }
             mutableBatch.wrap(buffer, batch.bufferOffset()).baseOffset(next);
@@ -98,6 +100,7 @@ final class LogAppender {
         for (cursor.wrap(buffer, offset, lengthBytes); cursor.next() == BatchCursor.Step.BATCH; batches++) {
             RecordBatch batch = cursor.batch();
             if (batch.baseOffset() < next || batch.partitionLeaderEpoch() < epoch || batch.lastOffsetDelta() < 0) {
+                releaseViews();
                 return AppendResult.rejected(AppendStatus.UNEXPECTED_OFFSET);
             }
             base = base < 0 ? batch.baseOffset() : base;
@@ -200,6 +203,7 @@ final class LogAppender {
         long records = queue.records();
         log.offsets.advanceEnd(queuedEndOffset);
         queue.clear();
+        releaseViews();
         flushes.onWritten(records);
         onWritten.run();
     }
@@ -220,9 +224,15 @@ final class LogAppender {
     /** Drops the queue: the next append continues at the log's end. */
     void dropQueued() {
         queue.clear();
+        releaseViews();
         log.producers.rollback();
         queuedEndOffset = log.offsets.end();
         queuedEpoch = log.epochs.latestEpoch();
+    }
+
+    private void releaseViews() {
+        cursor.release();
+        mutableBatch.release();
     }
 
     /** A leader begins an epoch at the log's end: no batch of an older epoch may follow. */

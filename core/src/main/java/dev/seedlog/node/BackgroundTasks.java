@@ -4,6 +4,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Shards;
 import dev.seedlog.log.LogScrubber;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.SetAsideCleaner;
@@ -23,7 +24,7 @@ import java.util.List;
 
 /** The work on a shard's replicas that no request asks for: retention, compaction, ISR checks and repairs. */
 final class BackgroundTasks {
-    private final int shardCount;
+    private final Shards shards;
     private final List<String> directories;
     private final LogMaintenance maintenance;
     private final IsrChecks isrChecks;
@@ -39,7 +40,7 @@ final class BackgroundTasks {
      */
     BackgroundTasks(ShardEnv env, NodeConfig config, Replicas replicas, Replication replication, Codecs codecs,
             long sliceWork, ShardControllerRequests controller) {
-        shardCount = env.shards().count();
+        shards = env.shards();
         directories = replicas.directories().all().stream().map(LogStore::path).toList();
         isrChecks = new IsrChecks(replicas, replication.lagNanos(), env.timers());
         roomChecks = new RoomChecks(env, replicas, replication.following());
@@ -47,9 +48,9 @@ final class BackgroundTasks {
                 config.config().getLong(BrokerConfigKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                 config.config().getInt(BrokerConfigKeys.PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS), env.timers());
         cleaner = new LogCleaner(env, codecs, sliceWork, replicas::compactableLogs,
-                CleanerConfig.of(config.config(), shardCount));
+                CleanerConfig.of(config.config(), shards));
         LogScrubber scrubber = new LogScrubber(env, replicas::compactableLogs,
-                (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / shardCount,
+                (double) config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_BYTES_PER_SECOND) / shards.count(),
                 config.config().getLong(BrokerConfigKeys.SEEDLOG_SCRUB_PAUSE_MS));
         setAside = new SetAsideCleaner(env, replicas::compactableLogs,
                 env.shards().self() == 0 ? directories : List.of(), replicas::isTopicDeleted,
@@ -77,7 +78,7 @@ final class BackgroundTasks {
 
     /** Applies dynamic configurations. */
     void configure(Config config) {
-        cleaner.settings(CleanerConfig.of(config, shardCount));
+        cleaner.settings(CleanerConfig.of(config, shards));
     }
 
     /** The shard's part of the broker's set-aside bytes. */

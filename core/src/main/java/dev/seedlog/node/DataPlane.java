@@ -92,7 +92,7 @@ final class DataPlane {
     /** An estimate of the memory that the replicas, their producer ids and their remote records take. */
     long stateBytes() {
         List<ProducerStates> ofLogs = producerStates();
-        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs) + tiers.memoryBytes();
+        return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs);
     }
 
     /** The shard's part of the broker's set-aside bytes. */

@@ -16,7 +16,6 @@ final class MetadataLogReader {
     private static final int FIRST_WINDOW_BYTES = 8 * 1024;
 
     private final PartitionLog log;
-    private final BatchCursor cursor = new BatchCursor();
     private UnsafeBuffer window = new UnsafeBuffer(new byte[FIRST_WINDOW_BYTES]);
 
     MetadataLogReader(PartitionLog log) {
@@ -75,7 +74,10 @@ final class MetadataLogReader {
             read.region().release();
         }
         long next = from;
-        cursor.wrap(window, 0, length);
+        BatchCursor cursor = new BatchCursor().wrap(window, 0, length);
+        if (length > WINDOW_BYTES) {
+            window = new UnsafeBuffer(new byte[FIRST_WINDOW_BYTES]);
+        }
         while (cursor.next() == BatchCursor.Step.BATCH) {
             if (!cursor.batch().isCrcValid()) {
                 throw new CorruptFileException(log.directory(), "the batch at " + cursor.batch().baseOffset()

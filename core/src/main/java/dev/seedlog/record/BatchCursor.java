@@ -1,5 +1,6 @@
 package dev.seedlog.record;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -98,5 +99,11 @@ public final class BatchCursor {
     /** The error message after TORN or CORRUPT. */
     public String problem() {
         return problem;
+    }
+
+    /** See {@link RecordBatch#release}. */
+    public void release() {
+        wrap(BufferSlice.EMPTY.buffer(), 0, 0);
+        batch.release();
     }
 }

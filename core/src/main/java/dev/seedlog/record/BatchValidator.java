@@ -88,6 +88,14 @@ public final class BatchValidator {
         return validation;
     }
 
+    /** Drops the batch. The result stays valid. */
+    public void release() {
+        cursor.release();
+        if (reader != null) {
+            reader.release();
+        }
+    }
+
     /** The {@link RecordWork} for this batch so far. */
     public long work() {
         return batchWork + (records == null ? 0 : records.work());

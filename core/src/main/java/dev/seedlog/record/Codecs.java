@@ -15,6 +15,10 @@ public final class Codecs implements AutoCloseable {
 
     /** A compressor has native memory, and the owner of a topic can choose from 131,000 levels of zstd. */
     static final int MAX_LEVELS = 4;
+    /** The largest block of LZ4. */
+    private static final int MAX_KEPT_BYTES = 1 << 22;
+    /** LZ4 and snappy each have an array for their input, and one for their output. */
+    private static final int SCRATCH_ARRAYS = 4;
 
     private final CodecInstances instances;
     private final int maxBlockBytes;
@@ -57,6 +61,11 @@ public final class Codecs implements AutoCloseable {
     /** The limit for the result of a rewrite, which is in memory. It is independent of what a topic allows. */
     public int maxRewrittenBytes() {
         return (int) Math.min(Integer.MAX_VALUE, 2L * maxBlockBytes);
+    }
+
+    /** The size up to which a scratch array stays for the next batch. */
+    int keptBytes() {
+        return Math.min(MAX_KEPT_BYTES, maxBlockBytes / SCRATCH_ARRAYS);
     }
 
     Decompressor decompressor(Compression compression) {

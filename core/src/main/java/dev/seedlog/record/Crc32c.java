@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class Crc32c {
 
     private static final int CHUNK_BYTES = 4_096;
+    private static final int KEPT_BYTES = 1024 * 1024;
 
     private final CRC32C crc = new CRC32C();
 
@@ -54,6 +55,14 @@ public final class Crc32c {
             buffer.getBytes(offset + done, chunk, 0, part);
             crc.update(chunk, 0, part);
             done += part;
+        }
+    }
+
+    /** Drops the view of a buffer that is too large to be reused. */
+    void release() {
+        if (viewed != null && viewed.capacity() > KEPT_BYTES) {
+            viewed = null;
+            view = ByteBuffer.allocate(0);
         }
     }
 }

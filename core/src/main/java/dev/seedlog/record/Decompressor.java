@@ -25,6 +25,15 @@ abstract class Decompressor {
         beginStream();
     }
 
+    /** Drops the source, and own arrays above {@code keptBytes}. The stream cannot continue. */
+    final void release(int keptBytes) {
+        source.release(keptBytes);
+        releaseStream(keptBytes);
+    }
+
+    /** Does the codec's part of {@link #release}. */
+    protected abstract void releaseStream(int keptBytes);
+
     /** Resets the state of the previous stream. */
     protected abstract void beginStream();
 

@@ -40,6 +40,8 @@ final class GzipCompressor extends Compressor {
             target.putBytes(at, chunk, 0, produced);
             at += produced;
         }
+        // The deflater would keep the source.
+        deflater.setInput(chunk, 0, 0);
         if (!last) {
             return at;
         }

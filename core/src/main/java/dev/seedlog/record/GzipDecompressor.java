@@ -32,6 +32,11 @@ final class GzipDecompressor extends Decompressor {
     }
 
     @Override
+    protected void releaseStream(int keptBytes) {
+        inflater.setInput(window, 0, 0);
+    }
+
+    @Override
     int nextBlock() {
         while (true) {
             if (!inMember) {

@@ -41,7 +41,11 @@ final class Lz4Decompressor extends Decompressor {
     protected void beginStream() {
         started = false;
         ended = false;
-        block.trim();
+    }
+
+    @Override
+    protected void releaseStream(int keptBytes) {
+        block.trim(keptBytes);
     }
 
     @Override

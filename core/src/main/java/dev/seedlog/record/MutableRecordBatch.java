@@ -1,7 +1,6 @@
 package dev.seedlog.record;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,8 +13,8 @@ public final class MutableRecordBatch {
 
     private final RecordBatch batch = new RecordBatch();
 
-    @LateInit
-    private MutableDirectBuffer buffer;
+    private final MutableDirectBuffer released = new UnsafeBuffer();
+    private MutableDirectBuffer buffer = released;
     private int offset;
 
     /**
@@ -28,6 +27,12 @@ public final class MutableRecordBatch {
         this.buffer = batchBuffer;
         this.offset = batchOffset;
         return this;
+    }
+
+    /** See {@link RecordBatch#release}. */
+    public void release() {
+        batch.release();
+        buffer = released;
     }
 
     /** The same batch for reading. */

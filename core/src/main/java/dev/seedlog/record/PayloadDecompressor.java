@@ -24,9 +24,17 @@ public final class PayloadDecompressor {
         if (compression == Compression.NONE) {
             return payload;
         }
-        scratch.trim();
+        scratch.trim(codecs.keptBytes());
         Decompressor decompressor = codecs.decompressor(compression);
         decompressor.begin(payload.buffer(), payload.offset(), payload.lengthBytes(), limitBytes);
+        try {
+            return readAll(decompressor, limitBytes);
+        } finally {
+            decompressor.release(codecs.keptBytes());
+        }
+    }
+
+    private BufferSlice readAll(Decompressor decompressor, int limitBytes) {
         int total = 0;
         for (int size = decompressor.nextBlock(); size > 0; size = decompressor.nextBlock()) {
             if (size > limitBytes - total) {

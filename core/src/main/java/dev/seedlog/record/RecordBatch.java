@@ -80,6 +80,12 @@ public final class RecordBatch {
         return this;
     }
 
+    /** Drops the buffer. A flyweight that outlives its work would otherwise keep memory that no budget counts. */
+    public void release() {
+        buffer = null;
+        crc32c.release();
+    }
+
     /** The buffer that contains the batch. */
     public DirectBuffer buffer() {
         return requireBuffer();

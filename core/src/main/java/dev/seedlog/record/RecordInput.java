@@ -43,10 +43,10 @@ final class RecordInput {
 
     /** Starts a batch whose size and compression type were validated. */
     void wrap(RecordBatch batch) {
+        spill.trim(codecs.keptBytes());
         blockPosition = 0;
         blockEnd = 0;
         decompressedBytes = 0;
-        spill.trim();
         Compression compression = batch.compression();
         if (compression == Compression.NONE) {
             decompressor = null;
@@ -61,6 +61,17 @@ final class RecordInput {
             end = 0;
         }
         consumedBefore = -position;
+    }
+
+    /** Drops the batch, and large blocks. */
+    void release() {
+        if (decompressor != null) {
+            decompressor.release(codecs.keptBytes());
+            decompressor = null;
+            spill.trim(codecs.keptBytes());
+            window.wrap(spill.bytes());
+        }
+        current = window;
     }
 
     /** The number of bytes consumed. */

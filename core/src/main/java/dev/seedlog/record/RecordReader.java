@@ -26,8 +26,8 @@ public final class RecordReader {
 
     private final RecordInput input;
 
-    @LateInit
-    private RecordBatch batch;
+    private final RecordBatch released = new RecordBatch();
+    private RecordBatch batch = released;
     @LateInit
     private Compression compression;
     private long baseOffset;
@@ -408,5 +408,11 @@ public final class RecordReader {
     /** Returns the reader's header cursor, positioned before the first header. */
     public HeaderCursor headers() {
         return headers.wrap(buffer(), headersOffset, headerCount);
+    }
+
+    /** Drops the records, and the large blocks of their codec, which no other reader may be using. */
+    public void release() {
+        input.release();
+        batch = released;
     }
 }

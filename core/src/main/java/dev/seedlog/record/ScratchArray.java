@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class ScratchArray {
 
     private static final int SMALLEST_BYTES = 4_096;
-    private static final int KEPT_BYTES = 1 << 22;
+    
 
     private byte[] bytes = {};
 
@@ -34,9 +34,9 @@ final class ScratchArray {
         return bytes;
     }
 
-    /** Releases a large array. */
-    void trim() {
-        if (bytes.length > KEPT_BYTES) {
+    /** Releases an array that is larger than this. */
+    void trim(int keptBytes) {
+        if (bytes.length > keptBytes) {
             bytes = new byte[0];
         }
     }

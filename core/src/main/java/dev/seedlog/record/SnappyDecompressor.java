@@ -33,7 +33,11 @@ final class SnappyDecompressor extends Decompressor {
     @Override
     protected void beginStream() {
         started = false;
-        block.trim();
+    }
+
+    @Override
+    protected void releaseStream(int keptBytes) {
+        block.trim(keptBytes);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.seedlog.record;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -24,7 +25,12 @@ final class SourceBytes {
         buffer = source;
         position = offset;
         end = offset + lengthBytes;
-        staged.trim();
+        }
+
+    void release(int keptBytes) {
+        wrap(BufferSlice.EMPTY.buffer(), 0, 0);
+        array = null;
+        staged.trim(keptBytes);
     }
 
     int remaining() {

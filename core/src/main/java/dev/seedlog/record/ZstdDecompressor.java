@@ -27,6 +27,13 @@ final class ZstdDecompressor extends Decompressor {
     }
 
     @Override
+    protected void releaseStream(int keptBytes) {
+        if (piece.capacity() > keptBytes) {
+            piece = ByteBuffer.allocate(0);
+        }
+    }
+
+    @Override
     int nextBlock() {
         try {
             while (true) {

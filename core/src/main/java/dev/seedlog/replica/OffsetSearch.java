@@ -82,7 +82,7 @@ public final class OffsetSearch {
 
     /** Copies the batch to search next, unless no visible record of it can match. */
     private void readOrEnd(@Nullable BatchPosition next) {
-        dropBatch();
+        end();
         if (next == null) {
             return;
         }
@@ -100,7 +100,11 @@ public final class OffsetSearch {
         }
     }
 
-    private void dropBatch() {
+    /** Drops the batch, also that of an unfinished search. */
+    public void end() {
+        if (reader != null) {
+            reader.release();
+        }
         position = null;
         batch = null;
         reader = null;
@@ -121,7 +125,7 @@ public final class OffsetSearch {
             if (found == null) {
                 return null;
             } else if (found != OffsetFound.NOTHING) {
-                dropBatch();
+                end();
                 return found.offset() < bound ? found : OffsetFound.NOTHING;
             }
             readOrEnd(isOfMaxTimestamp ? null

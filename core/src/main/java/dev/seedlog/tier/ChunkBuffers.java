@@ -59,9 +59,4 @@ final class ChunkBuffers {
             free.push((MutableDirectBuffer) chunk.buffer());
         }
     }
-
-    /** The memory of the buffers that wait for a chunk. */
-    long freeBytes() {
-        return (long) free.size() * bufferBytes;
-    }
 }

@@ -112,10 +112,6 @@ final class RemoteCache<T> {
         this.timer = env.timers().create("remote reads", this::loadWaiting);
     }
 
-    long usedBytes() {
-        return usedBytes;
-    }
-
     /**
      * The value of an entry; null if it is not loaded yet.
      *
@@ -205,7 +201,10 @@ final class RemoteCache<T> {
 
     private void loadWaiting() {
         long now = env.clock().nanoTime();
-        long delayNanos = Long.MAX_VALUE;
+        if (waiting.isEmpty()) {
+            makeRoom(0);
+        }
+        long delayNanos = usedBytes > maxBytes ? PINNED_NANOS : Long.MAX_VALUE;
         boolean isBlocked = false;
         for (Entry<T> entry : List.copyOf(waiting.values())) {
             long backoffNanos = entry.untilNanos - now;
@@ -238,6 +237,10 @@ final class RemoteCache<T> {
             entry.value = value;
             entry.pinnedSinceNanos = env.clock().nanoTime();
             entry.untilNanos = entry.pinnedSinceNanos + PINNED_NANOS;
+            if (usedBytes > maxBytes && !timer.armed()) {
+                // Entries above the limit stay only while they are pinned.
+                timer.startIn(PINNED_NANOS);
+            }
             entry.source.onChanged.run();
         }, error -> onFailed(entry, error)));
     }

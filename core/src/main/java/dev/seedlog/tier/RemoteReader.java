@@ -27,7 +27,6 @@ final class RemoteReader {
     private final RemoteCache<SegmentIndex> indexes;
     private final RemoteCache<BufferSlice> chunks;
     private final long id;
-    private final BatchCursor cursor = new BatchCursor();
 
     RemoteReader(PartitionTier tier) {
         this.tier = tier;
@@ -53,7 +52,8 @@ final class RemoteReader {
             return result(LogRead.COLD, List.of());
         }
         long bound = Math.min(upperBound, segment.endOffset());
-        RecordBatch first = firstWithRecords(chunk, offset, Math.min(bound, index.chunks().get(number).endOffset()));
+        BatchCursor cursor = new BatchCursor().wrap(chunk.buffer(), 0, chunk.lengthBytes());
+        RecordBatch first = firstWithRecords(cursor, offset, Math.min(bound, index.chunks().get(number).endOffset()));
         if (first.baseOffset() >= bound || first.sizeBytes() > maxBytes && !minOneBatch) {
             return result(first.baseOffset() >= bound ? LogRead.NOTHING : LogRead.TOO_LARGE, List.of());
         }
@@ -93,8 +93,8 @@ final class RemoteReader {
     }
 
     /** Moves the cursor to the batch with an offset. Empty batches are skipped, except the last one. */
-    private RecordBatch firstWithRecords(BufferSlice chunk, long offset, long bound) {
-        cursor.wrap(chunk.buffer(), 0, chunk.lengthBytes()).next();
+    private static RecordBatch firstWithRecords(BatchCursor cursor, long offset, long bound) {
+        cursor.next();
         while (cursor.batch().nextOffset() <= offset
                 || cursor.batch().recordCount() == 0 && cursor.batch().nextOffset() < bound) {
             cursor.next();
@@ -156,7 +156,7 @@ final class RemoteReader {
     private @Nullable BatchPosition search(RemoteSegment segment, RemoteCache.Source<BufferSlice> source,
             long timestampMs, long fromOffset) {
         BufferSlice chunk = require(getChunk(segment, source));
-        cursor.wrap(chunk.buffer(), 0, chunk.lengthBytes());
+        BatchCursor cursor = new BatchCursor().wrap(chunk.buffer(), 0, chunk.lengthBytes());
         while (cursor.next() == BatchCursor.Step.BATCH) {
             RecordBatch batch = cursor.batch();
             if (batch.maxTimestamp() >= timestampMs && batch.nextOffset() > fromOffset) {

@@ -78,9 +78,14 @@ final class SegmentUpload {
     /** Ends the upload without a result. */
     void stop() {
         steps.stop();
+        releasePart();
         if (!isComplete) {
             object.abort();
         }
+    }
+
+    private void releasePart() {
+        part = new UnsafeBuffer(new byte[0]);
     }
 
     private void advance() {
@@ -175,6 +180,7 @@ final class SegmentUpload {
 
     private void putIndex(SegmentIndex index) {
         isComplete = true;
+        releasePart();
         byte[] encoded = index.encode();
         RemoteSegments uploaded =
                 new RemoteSegments(name.baseOffset(), List.of(index.toSegment(encoded)), index.epochs());

@@ -1,6 +1,7 @@
 package dev.seedlog.tier;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.TopicPartition;
@@ -37,8 +38,6 @@ import org.slf4j.LoggerFactory;
 /** The objects that all tiered partitions of a shard share. */
 final class TierContext {
     private static final Logger LOG = LoggerFactory.getLogger(TierContext.class);
-    /** Uploads get this part of the shard's memory for tiered storage, in addition to the cache. */
-    private static final int CACHE_TO_UPLOAD_BYTES = 4;
     private static final int CACHE_TO_INDEX_BYTES = 4;
     private static final int MAX_UPLOADS = 8;
 
@@ -86,7 +85,7 @@ final class TierContext {
                 BrokerConfigKeys.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_NUM,
                 BrokerConfigKeys.REMOTE_LOG_MANAGER_FETCH_QUOTA_WINDOW_SIZE_SECONDS);
         this.uploads = new UploadSlots((int) Math.max(1,
-                Math.min(MAX_UPLOADS, cacheBytes / CACHE_TO_UPLOAD_BYTES / settings.partBytes(store))));
+                Math.min(MAX_UPLOADS, env.shards().partOf(HeapShare.UPLOADS) / settings.partBytes(store))));
         long indexBytes = cacheBytes / CACHE_TO_INDEX_BYTES;
         this.indexes = new RemoteCache<>(env, indexBytes, fetchQuota, () -> settings, index -> {});
         this.chunkBuffers = new ChunkBuffers(settings.chunkBytes());

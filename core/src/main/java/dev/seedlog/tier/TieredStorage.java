@@ -6,6 +6,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Shards;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.producer.ProducerEntry;
@@ -57,11 +58,12 @@ public final class TieredStorage {
     public TieredStorage(ShardEnv env, NodeConfig node, MetadataView metadata, Consumer<PartitionLog> onChanged,
             Consumer<StoreIdentity> propose) {
         this.config = node.config();
+        Shards shards = env.shards();
         long cacheBytes = config.isSet(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES)
-                ? config.getLong(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES)
-                : Math.min(HeapShare.remoteReadBytes(env.shards().memoryBytes()),
-                        MAX_DEFAULT_CACHE_BYTES * env.shards().count());
-        this.context = new TierContext(env, node, metadata, cacheBytes / env.shards().count());
+                ? config.getLong(BrokerConfigKeys.SEEDLOG_REMOTE_CACHE_BYTES) / shards.count()
+                : Math.min(shards.partOf(HeapShare.REMOTE_CHUNKS) + shards.partOf(HeapShare.REMOTE_INDEXES),
+                        MAX_DEFAULT_CACHE_BYTES);
+        this.context = new TierContext(env, node, metadata, cacheBytes);
         this.hasStore = node.objectStore().isPresent();
         this.onChanged = onChanged;
         this.deletedTopics = new DeletedTopics(context);
@@ -236,12 +238,6 @@ public final class TieredStorage {
         return new StoreStatus(hasStore ? context.store.url() : "", problem, context.check.adoptionCode(),
                 problems.size(), problems.stream()
                         .filter(each -> problem.isEmpty() || !each.endsWith(PartitionTier.REQUESTS_FAIL)).toList());
-    }
-
-    /** The memory that the cache and the running uploads take, on and off the heap. */
-    public long memoryBytes() {
-        return context.indexes.usedBytes() + context.chunks.usedBytes() + context.chunkBuffers.freeBytes()
-                + (long) context.uploads.used() * context.settings.partBytes(context.store);
     }
 
     /** Reports the metrics, if the node has a store or a tiered topic. */

@@ -12,7 +12,9 @@ class HeapShareTest {
 
     @Test
     void theSharesAddUpToOneHeap() {
-        assertEquals(HEAP_BYTES, Arrays.stream(HeapShare.values()).mapToLong(share -> share.of(HEAP_BYTES)).sum());
+        assertEquals(HEAP_BYTES, sumOf(HeapShare.Kind.OWN) + sumOf(HeapShare.Kind.LENT));
+        assertEquals(HEAP_BYTES, sumOf(HeapShare.Kind.DIRECT) + HeapShare.maxClientBytes(HEAP_BYTES)
+                + HeapShare.CONTROLLER_CLIENTS.of(HEAP_BYTES) + HeapShare.NODES.of(HEAP_BYTES));
     }
 
     @Test
@@ -21,5 +23,10 @@ class HeapShareTest {
         assertEquals(HEAP_BYTES / 2, HeapShare.clientBytes(HEAP_BYTES, 3 * PART_BYTES));
         assertEquals(HEAP_BYTES / 2 - 7 * PART_BYTES, HeapShare.clientBytes(HEAP_BYTES, 10 * PART_BYTES));
         assertEquals(HeapShare.CLIENTS.of(HEAP_BYTES), HeapShare.clientBytes(HEAP_BYTES, HEAP_BYTES));
+    }
+
+    private static long sumOf(HeapShare.Kind kind) {
+        return Arrays.stream(HeapShare.values()).filter(share -> share.kind() == kind)
+                .mapToLong(share -> share.of(HEAP_BYTES)).sum();
     }
 }

@@ -107,6 +107,7 @@ final class BatchFilter {
     /** Releases the memory of rewritten batches, until the next {@link #begin}. */
     void release() {
         builder = null;
+        reader.release();
     }
 
     /**

@@ -68,5 +68,6 @@ final class KeyMapper {
     /** Releases the memory of the map. */
     void release() {
         keys.release();
+        reader.release();
     }
 }

@@ -1,7 +1,9 @@
 package dev.seedlog.log.config;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.env.Shards;
 
 /**
  * The compaction settings of a node.
@@ -19,11 +21,15 @@ public record CleanerConfig(boolean enabled, long backoffMs, long keyMapBytes, d
     public static final CleanerConfig DEFAULT = new CleanerConfig(true, 15_000, 128L << 20, 0.9, Double.MAX_VALUE);
 
     /** The settings of one shard of a node. Memory and rate are divided by the number of shards. */
-    public static CleanerConfig of(Config config, int shards) {
+    public static CleanerConfig of(Config config, Shards shards) {
+        long keyMapBytes = config.getLong(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE)/ shards.count();
+        if (!config.isSet(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE)) {
+            keyMapBytes = Math.min(keyMapBytes, shards.partOf(HeapShare.CLEANER_KEYS));
+        }
         return new CleanerConfig(config.getBoolean(BrokerConfigKeys.LOG_CLEANER_ENABLE),
                 config.getLong(BrokerConfigKeys.LOG_CLEANER_BACKOFF_MS),
-                config.getLong(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE) / shards,
+                keyMapBytes,
                 config.getDouble(BrokerConfigKeys.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
-                config.getDouble(BrokerConfigKeys.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND) / shards);
+                config.getDouble(BrokerConfigKeys.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND) / shards.count());
     }
 }

@@ -12,7 +12,6 @@ public final class BatchChunks {
     private static final int CHUNK_BYTES = 128 * 1_024;
     private static final int LENGTH_AT = 8;
 
-    private final BatchCursor cursor = new BatchCursor();
     private @Nullable UnsafeBuffer chunk;
 
     /**
@@ -35,7 +34,7 @@ public final class BatchChunks {
                 size = read(segment, position, buffer, (int) first);
             }
         }
-        return cursor.wrap(buffer, 0, size);
+        return new BatchCursor().wrap(buffer, 0, size);
     }
 
     private static int read(Segment segment, int position, UnsafeBuffer into, int size) {

@@ -18,7 +18,6 @@ import java.util.List;
  */
 public final class FetchedBatchReader {
 
-    private final BatchCursor cursor = new BatchCursor();
     private final RecordReader records;
 
     /** Decodes control records with {@code records}. */
@@ -36,7 +35,7 @@ public final class FetchedBatchReader {
             throw new IllegalArgumentException("a received payload is in memory");
         }
         BufferSlice slice = bytes.slice();
-        cursor.wrap(slice.buffer(), slice.offset(), slice.lengthBytes());
+        BatchCursor cursor = new BatchCursor().wrap(slice.buffer(), slice.offset(), slice.lengthBytes());
         List<ControlRecord> controls = new ArrayList<>();
         long baseOffset = -1;
         long endOffset = -1;

@@ -42,7 +42,6 @@ public final class FollowedPartition {
     private final PartitionLog log;
     private final int leaderEpoch;
     private final boolean beganInSync;
-    private final BatchCursor cursor = new BatchCursor();
     private final FollowerRepair repair;
     private PartitionFetchState state = PartitionFetchState.FETCHING;
     /** In RESTARTING_AT_BATCH, the batches with which the log will start. */
@@ -213,7 +212,8 @@ public final class FollowedPartition {
      * @return the reason why the response is rejected; otherwise null
      */
     @Nullable String append(BufferSlice records, long leaderGapsBelow) {
-        FetchedBatches valid = FetchedBatches.check(records, fetchOffset(), leaderEpoch, leaderGapsBelow, cursor);
+        FetchedBatches valid =
+                FetchedBatches.check(records, fetchOffset(), leaderEpoch, leaderGapsBelow, new BatchCursor());
         if (valid.problem() != null) {
             return valid.problem();
         }
@@ -235,8 +235,7 @@ public final class FollowedPartition {
     }
 
     private @Nullable String appendWhole(BufferSlice batches) {
-        cursor.wrap(batches.buffer(), batches.offset(), batches.lengthBytes()).next();
-        RecordBatch first = cursor.batch();
+        RecordBatch first = new RecordBatch().wrap(batches.buffer(), batches.offset());
         boolean nothingInFront = first.baseOffset() <= Math.max(leaderStartOffset, log.logStartOffset());
         if (isWithin(first, log.logEndOffset()) && nothingInFront) {
             // This log ends within the first batch, and nothing precedes that batch in the leader's log. So this log

@@ -1,5 +1,6 @@
 package dev.seedlog.replica.follower;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.ShardEnv;
@@ -44,7 +45,8 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
         this.metrics = metrics;
         this.throttle = throttle;
         this.env = env;
-        this.buffers = new FrameBuffers((long) RESPONSES_IN_MEMORY * settings.responseMaxBytes(), env.timers());
+        this.buffers = new FrameBuffers(Math.min((long) RESPONSES_IN_MEMORY * settings.responseMaxBytes(),
+                env.shards().partOf(HeapShare.FOLLOWERS)), env.timers()).withinShareOf(env.shards());
         this.settings = settings;
         this.brokerEpoch = brokerEpoch;
     }

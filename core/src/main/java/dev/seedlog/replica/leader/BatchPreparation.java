@@ -31,8 +31,7 @@ final class BatchPreparation {
 
     @LateInit
     private String topic;
-    @LateInit
-    private BufferSlice received;
+    private BufferSlice received = BufferSlice.EMPTY;
     @LateInit
     private TopicSettings settings;
     /** Null until the batch is validated. */
@@ -110,6 +109,15 @@ final class BatchPreparation {
         if (stored != null) {
             metrics.converted(topic, batch, rewriter.uncompressedSizeBytes(), rewriteNanos);
         }
+    }
+
+    /** Drops the batch, whether it is complete or not. */
+    void release() {
+        validator.release();
+        batch.release();
+        received = BufferSlice.EMPTY;
+        rewriter = null;
+        stored = null;
     }
 
     /** The records as they were received. */

@@ -156,6 +156,10 @@ public final class DeferredAppends {
                 abandonedBytes -= first.abandonedBytes;
                 first.then.accept(outcome[0]);
             }
+            if (inSlices != null) {
+                inSlices = null;
+                appender.release(appender.slicedPreparation());
+            }
             if (batches.isEmpty()) {
                 queues.remove(leader);
             }

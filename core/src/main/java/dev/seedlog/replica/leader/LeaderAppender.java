@@ -81,7 +81,18 @@ public final class LeaderAppender {
     AppendOutcome append(PartitionLeader leader, BufferSlice batch, Acks acks, short produceVersion,
             @Nullable TransactionVerification verification) {
         withinTurn.begin(leader.log().partition().topic(), leader.settings(), batch, produceVersion);
-        return continueAppend(leader, withinTurn, acks, verification);
+        try {
+            return continueAppend(leader, withinTurn, acks, verification);
+        } finally {
+            release(withinTurn);
+        }
+    }
+
+    /** Drops all references to the batch of a preparation. */
+    void release(BatchPreparation preparation) {
+        preparation.release();
+        batchView.release();
+        mutableView.release();
     }
 
     /** Does a slice of the work for a batch, and appends it if that was the last one. */
@@ -151,7 +162,9 @@ public final class LeaderAppender {
             return false;
         }
         RecordBatch batch = batchView.wrap(records.buffer(), records.offset());
-        return batch.magic() == RecordBatch.MAGIC && batch.isTransactional();
+        boolean isTransactional = batch.magic() == RecordBatch.MAGIC && batch.isTransactional();
+        batch.release();
+        return isTransactional;
     }
 
     @Nullable TransactionVerification verificationOf(PartitionLeader leader, BufferSlice records, boolean hasOwnEpoch) {
@@ -159,10 +172,12 @@ public final class LeaderAppender {
             return null;
         }
         RecordBatch batch = batchView.wrap(records.buffer(), records.offset());
-        return batch.hasProducerId()
+        TransactionVerification verification = batch.hasProducerId()
                 ? leader.verifications().of(batch.producerId(), batch.producerEpoch(), batch.baseSequence(),
                         hasOwnEpoch)
                 : null;
+        batch.release();
+        return verification;
     }
 
     @Nullable TransactionVerification verificationOf(PartitionLeader leader, long producerId, short producerEpoch,

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ProducerBudget {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
     /** The heap that a producer takes in a partition, with its last five batches. */
-    private static final int PRODUCER_BYTES = 224;
+    private static final int PRODUCER_BYTES = 288;
     private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
 
     private final long maxProducers;

@@ -49,6 +49,10 @@ public final class TurnBudget {
 
         /** Does a slice of the current step with {@code Codecs.second()}. */
         Progress slice();
+
+        /** Drops the memory of its current step, because the client of its request has disconnected. */
+        default void cancel() {
+        }
     }
 
     public TurnBudget(long sliceWork, Timers timers, Faults faults, Probes probes) {
@@ -86,7 +90,7 @@ public final class TurnBudget {
     public void deferRequest(RequestContext request, Task task, Progress progress) {
         if (progress != Progress.COMPLETE) {
             RequestTask cancellable = new RequestTask(task);
-            request.whenAbandoned(() -> cancellable.task = null);
+            request.whenAbandoned(cancellable::cancel);
             defer(cancellable, progress);
         }
     }
@@ -107,6 +111,14 @@ public final class TurnBudget {
         @Override
         public Progress slice() {
             return task == null ? Progress.COMPLETE : task.slice();
+        }
+
+        @Override
+        public void cancel() {
+            if (task != null) {
+                task.cancel();
+                task = null;
+            }
         }
     }
 

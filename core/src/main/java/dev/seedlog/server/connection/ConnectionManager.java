@@ -103,6 +103,9 @@ public final class ConnectionManager {
         this.pipeline = pipeline;
         this.budget = budget;
         this.frameBuffers = new FrameBuffers(Long.MAX_VALUE, env.timers());
+        if (env.shards() != null) {
+            frameBuffers.withinShareOf(env.shards());
+        }
         this.loans = new FrameLoans(frameBuffers);
         this.idleCheck = env.timers().create("idle connections", this::closeIdle);
         this.deadlineCheck = env.timers().create("stalled connections", this::closeStalled);

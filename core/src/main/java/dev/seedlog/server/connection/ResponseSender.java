@@ -30,6 +30,7 @@ final class ResponseSender {
      */
     boolean send(Connection connection, TrafficMeter traffic, RequestContext context) {
         if (!encode(context)) {
+            release();
             context.connection().close(CloseReason.PROTOCOL_ERROR);
             return true;
         }
@@ -39,11 +40,20 @@ final class ResponseSender {
     private boolean send(Connection connection, TrafficMeter traffic) {
         long sizeBytes = outbound.sizeBytes();
         boolean taken = connection.trySend(outbound);
-        outbound.clear();
+        release();
         if (taken) {
             traffic.sent(sizeBytes);
         }
         return taken;
+    }
+
+    /** Drops the regions of the last response, and its buffer if that is unusually large. */
+    private void release() {
+        outbound.clear();
+        if (encoded.capacity() > KEPT_ENCODING_BYTES) {
+            encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
+        }
+        writer.wrap(encoded, 0);
     }
 
     /**
@@ -89,10 +99,6 @@ final class ResponseSender {
     }
 
     private void write(RequestContext context) {
-        if (encoded.capacity() > KEPT_ENCODING_BYTES) {
-            // Releases the buffer of an unusually large response.
-            encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
-        }
         short headerVersion = context.api().responseHeaderVersion(context.version());
         writer.wrap(encoded, 0).limitMemory(context.connection().maxRequestBytes());
         int frame = writer.beginFrame();

@@ -139,9 +139,20 @@ final class ListOffsetsHandler {
             return run(slicedSearch);
         }
 
+        @Override
+        public void cancel() {
+            if (inSlices != null) {
+                inSlices = null;
+                slicedSearch.end();
+            }
+        }
+
         private Progress run(OffsetSearch with) {
             progress = Progress.COMPLETE;
             context.resume(() -> progress = listTopics(with));
+            if (with == search || progress != Progress.NEXT_SLICE) {
+                with.end();
+            }
             return progress;
         }
 

@@ -3,7 +3,6 @@ package dev.seedlog.server.pipeline;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.base.LateInit;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
@@ -16,6 +15,7 @@ import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.RequestHeader;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a request from its frame to the handler of its API: it reads the header ({@link RequestFrame}), checks the
@@ -35,8 +35,7 @@ public final class RequestPipeline {
     private final ApiTable apis;
     private final RequestFailures failures;
     private final WireReader reader = new WireReader();
-    @LateInit
-    private RequestFrame frame;
+    private @Nullable RequestFrame frame;
 
     /** Creates the pipeline. Rows may still be added to the table. */
     public RequestPipeline(ApiTable apis, RequestFailures failures) {
@@ -60,6 +59,9 @@ public final class RequestPipeline {
             serve(connection, frame);
         } catch (InvalidRequestException e) {
             connection.reject(String.valueOf(e.getMessage()));
+        } finally {
+            frame = null;
+            reader.wrap(BufferSlice.EMPTY);
         }
         return !connection.closed();
     }
@@ -132,7 +134,7 @@ public final class RequestPipeline {
 
     /** The current frame; valid during the handler's call. */
     public BufferSlice frame() {
-        return frame.bytes();
+        return requireNonNull(frame).bytes();
     }
 
     /** The API determines the type of the request. */

@@ -1,5 +1,7 @@
 package dev.seedlog.wire.frame;
 
+import dev.seedlog.base.HeapShare;
+import dev.seedlog.env.Shards;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import java.nio.ByteBuffer;
@@ -36,6 +38,7 @@ public final class FrameBuffers implements FrameMemory {
     private final List<MutableDirectBuffer> freedThisTurn = new ArrayList<>();
     private final Timer wake;
     private final IntFunction<ByteBuffer> memory;
+    private long maxKeptBytes = KEPT_BYTES;
     private long keptBytes;
     private long usedBytes;
     /** An allocation has failed since the last release. Each one takes the JVM half a second. */
@@ -53,6 +56,12 @@ public final class FrameBuffers implements FrameMemory {
         for (int size = MIN_BYTES; size <= LARGEST_KEPT_BYTES; size *= 2) {
             kept.add(new ArrayDeque<>());
         }
+    }
+
+    /** Keeps no more free buffers than half of a shard's share: clients and followers have a pool each. */
+    public FrameBuffers withinShareOf(Shards shards) {
+        maxKeptBytes = Math.min(KEPT_BYTES, shards.partOf(HeapShare.POOLS) / 2);
+        return this;
     }
 
     @Override
@@ -194,7 +203,7 @@ public final class FrameBuffers implements FrameMemory {
         int capacity = buffer.capacity();
         usedBytes -= capacity;
         ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);
-        if (freeList != null && buffer.byteBuffer() != null && keptBytes + capacity <= KEPT_BYTES) {
+        if (freeList != null && buffer.byteBuffer() != null && keptBytes + capacity <= maxKeptBytes) {
             keptBytes += capacity;
             freeList.add(buffer);
         }

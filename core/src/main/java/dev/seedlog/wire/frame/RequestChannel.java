@@ -1,5 +1,6 @@
 package dev.seedlog.wire.frame;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
@@ -148,6 +149,7 @@ public final class RequestChannel {
             fail(responded);
             return false;
         }
+        reader.wrap(BufferSlice.EMPTY);
         return !closed;
     }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 /** Reuses the arrays of large reads. New ones would outlive a collection of the young heap, and cause full ones. */
 final class ReadArrays {
     private static final int MIN_BYTES = 256 * 1024;
-    private static final int MAX_BYTES = 8 * 1024 * 1024;
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     private final BlockingQueue<byte[]> free;
 

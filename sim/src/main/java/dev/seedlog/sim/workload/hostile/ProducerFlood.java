@@ -24,8 +24,8 @@ final class ProducerFlood implements HostileAction {
 
     /** Far more than the other clients of a run use. */
     private static final int MAX_PRODUCERS = 1_000;
-    /** The limit of a broker, which estimates 224 bytes for a producer. */
-    static final int MAX_BYTES = 224 * MAX_PRODUCERS;
+    /** The limit of a broker, which estimates 288 bytes for a producer. */
+    static final int MAX_BYTES = 288 * MAX_PRODUCERS;
 
     private static final TopicPartition FLOODED = new TopicPartition("flooded", 0);
     /** The cluster assigns no id as high as this one in a run. */

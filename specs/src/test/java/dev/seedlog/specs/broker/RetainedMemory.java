@@ -1,0 +1,119 @@
+package dev.seedlog.specs.broker;
+
+import dev.seedlog.sim.driver.ClusterDriver;
+import java.lang.ref.Reference;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.BitUtil;
+import org.agrona.UnsafeApi;
+
+/**
+ * The memory that the nodes of a cluster keep reachable, on and off the heap. Unlike {@link UsedHeap}, it leaves out
+ * simulated disks and the oracle, and it names the objects that hold a buffer. Sizes assume compressed references.
+ */
+public final class RetainedMemory {
+    private static final Pattern OUTSIDE = Pattern.compile("dev.seedlog.(specs\\..*|sim\\.(oracle|report)\\..*"
+            + "|sim.driver.Wire.*|simworld.(SimDisk|SimFile|SimDirectory|SimObjectStore|TurnJournal))");
+    private static final int HEADER_BYTES = 12;
+    private static final int ARRAY_HEADER_BYTES = 16;
+    private static final int SHOWN_HOLDERS = 8;
+
+    private final Map<Class<?>, Layout> layouts = new HashMap<>();
+    private final Map<Object, Object> holders = new IdentityHashMap<>();
+    private final Deque<Object> unvisited = new ArrayDeque<>();
+    private long bytes;
+
+    private record Layout(long sizeBytes, List<Long> references) {
+    }
+
+    /** Measures a cluster whose nodes are quiet. */
+    public RetainedMemory(ClusterDriver cluster) {
+        reach(cluster, null);
+        while (!unvisited.isEmpty()) {
+            visit(unvisited.poll());
+        }
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Describes the buffers of at least this size, each with the chain of its holders. */
+    public List<String> buffersOf(int minBytes) {
+        return holders.keySet().stream().filter(each -> bufferBytes(each) >= minBytes)
+                .map(each -> bufferBytes(each) + " bytes: " + Stream.iterate(each, Objects::nonNull, holders::get)
+                        .limit(SHOWN_HOLDERS).map(holder -> holder.getClass().getSimpleName())
+                        .collect(Collectors.joining(" < ")))
+                .distinct().sorted().toList();
+    }
+
+    private long bufferBytes(Object object) {
+        if (object instanceof ByteBuffer buffer && buffer.isDirect()) {
+            boolean isView = layoutOf(buffer).references.stream()
+                    .anyMatch(offset -> UnsafeApi.getReference(buffer, offset) instanceof ByteBuffer);
+            return isView ? 0 : buffer.capacity();
+        }
+        return object instanceof byte[] array ? array.length : 0;
+    }
+
+    private void reach(Object object, Object holder) {
+        if (object != null && !holders.containsKey(object)) {
+            holders.put(object, holder);
+            unvisited.add(object);
+        }
+    }
+
+    private void visit(Object object) {
+        if (object.getClass().isArray()) {
+            int contentBytes = Array.getLength(object) * UnsafeApi.arrayIndexScale(object.getClass());
+            bytes += BitUtil.align(ARRAY_HEADER_BYTES + contentBytes, Long.BYTES);
+            if (object instanceof Object[] elements) {
+                Arrays.stream(elements).forEach(element -> reach(element, object));
+            }
+        } else {
+            Layout layout = layoutOf(object);
+            bytes += layout.sizeBytes + bufferBytes(object);
+            layout.references.forEach(offset -> reach(UnsafeApi.getReference(object, offset), object));
+        }
+    }
+
+    private Layout layoutOf(Object object) {
+        return layouts.computeIfAbsent(object.getClass(), RetainedMemory::layout);
+    }
+
+    private static Layout layout(Class<?> type) {
+        if (OUTSIDE.matcher(type.getName()).matches()
+                || Stream.of(Class.class, ClassLoader.class, ThreadGroup.class, Reference.class)
+                        .anyMatch(shared -> shared.isAssignableFrom(type))) {
+            return new Layout(0, List.of());
+        }
+        long end = HEADER_BYTES;
+        List<Long> references = new ArrayList<>();
+        for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+            for (Field field : owner.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers())) {
+                    long offset = UnsafeApi.objectFieldOffset(field);
+                    end = Math.max(end, offset + 1);
+                    if (!field.getType().isPrimitive()) {
+                        references.add(offset);
+                    }
+                }
+            }
+        }
+        return new Layout(BitUtil.align(end, Long.BYTES), references);
+    }
+}
