@@ -41,7 +41,9 @@ public enum HeapShare {
     /** The responses that followers are receiving. */
     FOLLOWERS(5, Kind.DIRECT),
     /** The free buffers that wait for the next frame. */
-    POOLS(4, Kind.DIRECT);
+    POOLS(4, Kind.DIRECT),
+    /** The records that are too large for their shard's parts of the other shares. The shards do not divide it. */
+    LARGE_RECORDS(28, Kind.BORROWED);
 
     /** The memory that a share comes from. */
     enum Kind {
@@ -49,6 +51,8 @@ public enum HeapShare {
         OWN,
         /** The heap; others borrow the unused part. */
         LENT,
+        /** The heap that clients and lent shares leave unused. */
+        BORROWED,
         /** Direct memory. */
         DIRECT
     }
@@ -85,10 +89,15 @@ public enum HeapShare {
      * @param stateBytes the size of the replicas, groups, transactional ids and producer ids in this heap
      */
     public static long clientBytes(long heapBytes, long stateBytes) {
+        return Math.min(maxClientBytes(heapBytes), bytesBesideState(heapBytes, stateBytes));
+    }
+
+    /** The memory that stored state leaves to clients and large records together. */
+    public static long bytesBesideState(long heapBytes, long stateBytes) {
         long unusedBytes = -stateBytes;
         for (HeapShare share : values()) {
             unusedBytes += share.kind == Kind.LENT ? share.of(heapBytes) : 0;
         }
-        return Math.min(maxClientBytes(heapBytes), CLIENTS.of(heapBytes) + Math.max(0, unusedBytes));
+        return CLIENTS.of(heapBytes) + Math.max(0, unusedBytes);
     }
 }

@@ -34,7 +34,6 @@ final class CoordinatorLog<T> implements MachineLog<T> {
     private final Compression compression;
     private final Codecs codecs;
     private final CommitTimes commits;
-    
 
     /**
      * Creates it for the current epoch.

@@ -26,6 +26,9 @@ public interface Shards {
         return share.of(memoryBytes()) / count();
     }
 
+    /** Adds to a total atomically and without waiting, and returns its new value. Other shards see it at once. */
+    long addTo(NodeTotal total, long bytes);
+
     /**
      * Sends a request. It reserves a slot for the reply in this shard's mailbox, so that two full mailboxes cannot
      * block each other.

@@ -89,7 +89,7 @@ final class DataPlane {
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
     }
 
-    /** An estimate of the memory that the replicas, their producer ids and their remote records take. */
+    /** An estimate of the memory that the replicas and their producer ids take. */
     long stateBytes() {
         List<ProducerStates> ofLogs = producerStates();
         return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs);

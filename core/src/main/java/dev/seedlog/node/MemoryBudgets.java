@@ -4,6 +4,7 @@ import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.HeapLoan;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.connection.ConnectionManager;
@@ -34,7 +35,8 @@ final class MemoryBudgets {
         }
         if (env.shards().self() == 0) {
             LOG.info("Memory budget for clients: {} bytes on each of {} shard(s); requests of up to {} bytes",
-                    limitBytes, shards, Math.min(frameBytes, ConnectionManager.maxFrameBytes(limitBytes)));
+                    limitBytes, shards,
+                    Math.min(frameBytes, ConnectionManager.maxFrameBytes(new HeapLoan(env.shards()).maxBytes())));
         }
         return new MemoryBudget(limitBytes, env.timers(), env.probes());
     }

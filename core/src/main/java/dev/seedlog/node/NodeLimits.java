@@ -11,6 +11,7 @@ import dev.seedlog.log.segment.DirectorySpace;
 import dev.seedlog.log.segment.FileLimits;
 import dev.seedlog.metric.MetricsPort;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.CodecMemory;
 import dev.seedlog.record.Codecs;
 
 /**
@@ -61,8 +62,8 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
 
     /** The codecs of a shard. */
     static Codecs codecs(ShardEnv env, CodecInstances instances) {
-        return new Codecs(instances, (int) Math.min(Integer.MAX_VALUE,
-                HeapShare.CODECS.of(env.shards().memoryBytes()) / CODEC_BLOCKS / env.shards().count()));
+        long ownBytes = Math.min(Integer.MAX_VALUE, env.shards().partOf(HeapShare.CODECS) / CODEC_BLOCKS);
+        return new Codecs(instances, new CodecMemory((int) ownBytes, env.shards()));
     }
 
     /** The limit that a controller applies to brokers that announce none. Its own size says nothing about theirs. */

@@ -55,7 +55,7 @@ final class ServiceHost implements BrokerShard {
         this.mailbox = mailbox;
         failures = new RequestFailures(env.clock(), env.probes());
         memory = MemoryBudgets.ofBrokerShard(env, node);
-        unusedHeap = new UnusedHeap(memory, env.shards().memoryBytes() / env.shards().count(), env.timers());
+        unusedHeap = new UnusedHeap(memory, env.shards(), env.timers());
         unusedHeap.count(data::stateBytes);
         quotas = new ShardQuotas(env, metadata, QuotaWindows.ofClients(node.config()),
                 NodeLimits.of(env, node).quotaBytes(env.shards().count()), mailbox::sendToOthers);

@@ -37,6 +37,7 @@ public final class BatchBuilder {
     private int baseSequence;
     private boolean transactional;
     private boolean control;
+    private boolean hasCopies;
     private long deleteHorizonMs;
     private long appendTimeMs;
     private int maxSizeBytes;
@@ -75,6 +76,7 @@ public final class BatchBuilder {
         baseSequence = RecordBatch.NO_SEQUENCE;
         transactional = false;
         control = false;
+        hasCopies = false;
         deleteHorizonMs = RecordBatch.NO_TIMESTAMP;
         appendTimeMs = RecordBatch.NO_TIMESTAMP;
         maxSizeBytes = Integer.MAX_VALUE;
@@ -190,6 +192,7 @@ public final class BatchBuilder {
         if (offsetDelta <= lastOffsetDelta) {
             throw new IllegalArgumentException("offset delta " + offsetDelta + " does not follow " + lastOffsetDelta);
         }
+        hasCopies = true;
         beginRecord(offsetDelta, record.timestamp(), record.unreadBytes());
     }
 
@@ -222,7 +225,10 @@ public final class BatchBuilder {
         int sizeBytes = compression == Compression.NONE ? position : packedPosition;
         if (sizeBytes > maxSizeBytes) {
             throw new BadBatchException(BatchError.TOO_LARGE, "the batch has more than the " + maxSizeBytes
-                    + " bytes that it may have as the topic stores it (max.message.bytes, or the heap)");
+                    + " bytes that it may have as the topic stores it (max.message.bytes)");
+        }
+        if (hasCopies) {
+            codecs.memory().requireRewritten(sizeBytes);
         }
         return sizeBytes;
     }

@@ -11,6 +11,10 @@ public enum BatchError {
     CORRUPT(ErrorCode.CORRUPT_MESSAGE),
     /** Larger than allowed, compressed or decompressed. */
     TOO_LARGE(ErrorCode.MESSAGE_TOO_LARGE),
+    /** Too large to be decompressed or rewritten in this node's heap. */
+    EXCEEDS_HEAP(ErrorCode.MESSAGE_TOO_LARGE),
+    /** Other large batches have the memory that this one needs. The client may retry. */
+    MEMORY_SHORT(ErrorCode.REQUEST_TIMED_OUT),
     /** Malformed although the checksum is right. A retry is useless. */
     INVALID(ErrorCode.INVALID_RECORD),
     /** A timestamp out of the allowed range, or LogAppendTime from a producer. */
@@ -27,5 +31,10 @@ public enum BatchError {
     /** The error code for the response. */
     public ErrorCode errorCode() {
         return errorCode;
+    }
+
+    /** Whether the batch may be valid, and only the node lacks memory. */
+    public boolean isOfMemory() {
+        return this == EXCEEDS_HEAP || this == MEMORY_SHORT;
     }
 }

@@ -13,14 +13,12 @@ public final class BatchRewriter {
 
     private final RecordReader reader;
     private final BatchBuilder builder;
-    private final int maxRewrittenBytes;
     private boolean isInRecord;
 
     /** A rewriter that uses a shard's codecs. */
     public BatchRewriter(Codecs codecs, CompressionLevels levels, int maxDecompressedBytes) {
         this.reader = new RecordReader(codecs, maxDecompressedBytes);
         this.builder = new BatchBuilder(codecs, levels);
-        this.maxRewrittenBytes = codecs.maxRewrittenBytes();
     }
 
     /**
@@ -38,7 +36,7 @@ public final class BatchRewriter {
     /** Begins to {@link #rewrite} a batch. It must not change, nor the codecs be used, until it is complete. */
     public void begin(RecordBatch batch, Compression target, int maxBatchBytes) {
         builder.begin(batch.baseOffset(), target)
-                .maxSize(Math.min(maxBatchBytes, maxRewrittenBytes))
+                .maxSize(maxBatchBytes)
                 .leaderEpoch(batch.partitionLeaderEpoch())
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
                 .transactional(batch.isTransactional());

@@ -17,11 +17,12 @@ public final class Codecs implements AutoCloseable {
     static final int MAX_LEVELS = 4;
     /** The largest block of LZ4. */
     private static final int MAX_KEPT_BYTES = 1 << 22;
-    /** LZ4 and snappy each have an array for their input, and one for their output. */
-    private static final int SCRATCH_ARRAYS = 4;
+    /** The sets for long work are idle most of the time. */
+    private static final int OTHERS_KEPT_BYTES = 1 << 17;
 
     private final CodecInstances instances;
-    private final int maxBlockBytes;
+    private final CodecMemory memory;
+    private final int keptBytes;
     private final Map<Compression, Decompressor> decompressors = new EnumMap<>(Compression.class);
     private final Map<Compression, Map<Integer, Compressor>> compressors = new EnumMap<>(Compression.class);
     private final List<Codecs> others = new ArrayList<>(0);
@@ -29,23 +30,23 @@ public final class Codecs implements AutoCloseable {
 
     /** Codecs with these implementations, for blocks of any size. */
     public Codecs(CodecInstances instances) {
-        this(instances, Integer.MAX_VALUE);
+        this(instances, new CodecMemory(Integer.MAX_VALUE, null));
     }
 
-    /**
-     * Codecs with these implementations.
-     *
-     * @param maxBlockBytes the limit for a decompressed block of snappy, whose format has none; a rewritten
-     *     batch may have twice that size
-     */
-    public Codecs(CodecInstances instances, int maxBlockBytes) {
-        this.maxBlockBytes = maxBlockBytes;
+    /** Codecs with these implementations, within a limit of memory. */
+    public Codecs(CodecInstances instances, CodecMemory memory) {
+        this(instances, memory, Math.min(MAX_KEPT_BYTES, memory.ownBytes() / 2));
+    }
+
+    private Codecs(CodecInstances instances, CodecMemory memory, int keptBytes) {
         this.instances = instances;
+        this.memory = memory;
+        this.keptBytes = keptBytes;
     }
 
     /** A new set for work that takes several turns, while these work on other batches. It is closed with these. */
     public Codecs another() {
-        Codecs another = new Codecs(instances, maxBlockBytes);
+        Codecs another = new Codecs(instances, memory.another(), OTHERS_KEPT_BYTES);
         others.add(another);
         return another;
     }
@@ -58,14 +59,14 @@ public final class Codecs implements AutoCloseable {
         return second;
     }
 
-    /** The limit for the result of a rewrite, which is in memory. It is independent of what a topic allows. */
-    public int maxRewrittenBytes() {
-        return (int) Math.min(Integer.MAX_VALUE, 2L * maxBlockBytes);
+    /** The memory for the current batch. */
+    public CodecMemory memory() {
+        return memory;
     }
 
     /** The size up to which a scratch array stays for the next batch. */
     int keptBytes() {
-        return Math.min(MAX_KEPT_BYTES, maxBlockBytes / SCRATCH_ARRAYS);
+        return keptBytes;
     }
 
     Decompressor decompressor(Compression compression) {
@@ -98,7 +99,7 @@ public final class Codecs implements AutoCloseable {
     private Decompressor newDecompressor(Compression compression) {
         return switch (compression) {
             case GZIP -> new GzipDecompressor();
-            case SNAPPY -> new SnappyDecompressor(maxBlockBytes);
+            case SNAPPY -> new SnappyDecompressor(memory);
             case LZ4 -> new Lz4Decompressor(instances);
             case ZSTD -> new ZstdDecompressor();
             case NONE -> throw new IllegalArgumentException("an uncompressed batch has no codec");

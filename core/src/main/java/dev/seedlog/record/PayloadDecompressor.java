@@ -31,6 +31,7 @@ public final class PayloadDecompressor {
             return readAll(decompressor, limitBytes);
         } finally {
             decompressor.release(codecs.keptBytes());
+            codecs.memory().release();
         }
     }
 

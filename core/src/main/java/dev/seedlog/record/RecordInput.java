@@ -43,6 +43,7 @@ final class RecordInput {
 
     /** Starts a batch whose size and compression type were validated. */
     void wrap(RecordBatch batch) {
+        codecs.memory().begin(batch);
         spill.trim(codecs.keptBytes());
         blockPosition = 0;
         blockEnd = 0;
@@ -72,6 +73,7 @@ final class RecordInput {
             window.wrap(spill.bytes());
         }
         current = window;
+        codecs.memory().release();
     }
 
     /** The number of bytes consumed. */

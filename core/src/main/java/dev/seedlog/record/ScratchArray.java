@@ -6,7 +6,6 @@ import java.util.Arrays;
 final class ScratchArray {
 
     private static final int SMALLEST_BYTES = 4_096;
-    
 
     private byte[] bytes = {};
 

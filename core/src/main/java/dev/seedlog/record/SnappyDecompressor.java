@@ -21,13 +21,13 @@ final class SnappyDecompressor extends Decompressor {
     private static final int HIGHEST_RATIO = 22;
 
     private final ScratchArray block = new ScratchArray();
-    private final int maxBlockBytes;
+    private final CodecMemory memory;
 
     private boolean framed;
     private boolean started;
 
-    SnappyDecompressor(int maxBlockBytes) {
-        this.maxBlockBytes = maxBlockBytes;
+    SnappyDecompressor(CodecMemory memory) {
+        this.memory = memory;
     }
 
     @Override
@@ -82,17 +82,19 @@ final class SnappyDecompressor extends Decompressor {
     }
 
     private int uncompress(int lengthBytes) {
+        // The block is about as large, and a copy from direct memory must not be made in vain.
+        memory.requireBlock(Math.min(lengthBytes, source.remaining()));
         source.take(lengthBytes);
         try {
             int size = Snappy.uncompressedLength(source.array(), source.arrayOffset(), lengthBytes);
             if (size < 0 || size > (long) HIGHEST_RATIO * lengthBytes) {
                 throw malformed("snappy", lengthBytes + " bytes claim to become " + Integer.toUnsignedLong(size));
             }
-            int maxBytes = Math.min(limitBytes, maxBlockBytes);
-            if (size > maxBytes) {
+            if (size > limitBytes) {
                 throw new BadBatchException(BatchError.TOO_LARGE, "a snappy block becomes " + size
-                        + " bytes, more than the " + maxBytes + " allowed");
+                        + " bytes, more than the " + limitBytes + " allowed");
             }
+            memory.requireBlock(size);
             return Snappy.uncompress(source.array(), source.arrayOffset(), lengthBytes, block.atLeast(size), 0);
         } catch (IOException e) {
             throw malformed("snappy", String.valueOf(e.getMessage()));

@@ -25,7 +25,7 @@ final class SourceBytes {
         buffer = source;
         position = offset;
         end = offset + lengthBytes;
-        }
+    }
 
     void release(int keptBytes) {
         wrap(BufferSlice.EMPTY.buffer(), 0, 0);

@@ -8,6 +8,7 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.log.BatchPosition;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.record.BadBatchException;
+import dev.seedlog.record.CodecMemory;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
@@ -89,9 +90,12 @@ public final class OffsetSearch {
         try {
             position = next.baseOffset() < bound && timestampMs >= 0 ? next : null;
             if (position != null && next.region().sizeBytes() <= maxBatchBytes) {
+                if (!codecs.memory().tryCopy(next.region().sizeBytes())) {
+                    throw CodecMemory.shortage();
+                }
+                reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
                 BufferSlice bytes = bytesOf(next.region());
                 batch = new RecordBatch().wrap(bytes.buffer(), bytes.offset());
-                reader = new RecordReader(codecs, RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
                 budget.spend(RecordWork.ofBatch(batch) + bytes.lengthBytes());
                 isBatchBegun = false;
             }
@@ -153,6 +157,9 @@ public final class OffsetSearch {
                 }
             }
         } catch (BadBatchException e) {
+            if (e.error().isOfMemory()) {
+                throw e;
+            }
             LOG.error("The batch at offset {} of {} is corrupt: {} ({})", requirePosition().baseOffset(),
                     log.partition(),
                     e.getMessage(), ErrorCode.CORRUPT_MESSAGE);

@@ -78,6 +78,15 @@ public final class ForwardedRequest extends RequestOrigin {
     }
 
     @Override
+    public void borrow(long bytes) {
+        if (whole != null) {
+            whole.connection().borrow(bytes);
+        } else if (account != null) {
+            account.borrow(bytes);
+        }
+    }
+
+    @Override
     public long maxRequestBytes() {
         return whole != null ? whole.connection().maxRequestBytes()
                 : budget != null ? budget.maxRequestBytes() : super.maxRequestBytes();

@@ -2,6 +2,7 @@ package dev.seedlog.request;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.machine.Rejection;
@@ -150,6 +151,15 @@ public final class RequestContext {
         }
     }
 
+    /** Copies received records and charges them. They borrow from the node if the request may hold no more. */
+    public BufferSlice holdCopy(BufferSlice records) {
+        hold(records.lengthBytes());
+        if (holdsTooMuch()) {
+            connection.borrow(heldBytes);
+        }
+        return BufferSlice.of(records.toByteArray());
+    }
+
     /** Releases all memory of the request, because its response was sent. */
     public void release() {
         hold(-heldBytes);
@@ -167,14 +177,9 @@ public final class RequestContext {
         return part;
     }
 
-    /** Whether the request may hold so many more bytes. It can have half of the budget. */
-    public boolean canHold(long moreBytes) {
-        return (heldBytes + moreBytes) / 2 <= connection.maxRequestBytes();
-    }
-
-    /** Whether the request may hold no more memory. */
+    /** Whether the request may hold no more memory. It can have half of the budget. */
     public boolean holdsTooMuch() {
-        return !canHold(0);
+        return heldBytes / 2 > connection.maxRequestBytes();
     }
 
     /** The memory that is charged for this request. */

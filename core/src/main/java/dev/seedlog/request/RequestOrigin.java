@@ -127,4 +127,9 @@ public abstract class RequestOrigin {
 
     /** A request is complete. */
     public abstract void onResponse(RequestContext context);
+
+    /** Has a loan of the node cover so many of the charged bytes, if it can. */
+    public void borrow(long bytes) {
+        // An origin without an account has no limit.
+    }
 }

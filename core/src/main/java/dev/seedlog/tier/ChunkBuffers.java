@@ -29,7 +29,8 @@ final class ChunkBuffers {
         return fits(chunkBytes) ? bufferBytes : chunkBytes;
     }
 
-    private boolean fits(int chunkBytes) {
+    /** Whether a chunk of this size gets a buffer that is reused. */
+    boolean fits(int chunkBytes) {
         return chunkBytes >= bufferBytes / MIN_USED_DIVISOR && chunkBytes <= bufferBytes;
     }
 

@@ -1,5 +1,6 @@
 package dev.seedlog.tier;
 
+import dev.seedlog.env.HeapLoan;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.env.store.StoreError;
@@ -20,6 +21,8 @@ final class ObjectVerification {
     private final TaskSteps steps;
     private final DamagedReads damagedReads = new DamagedReads();
     private final Runnable resume;
+    /** The memory for a chunk that is larger than a part. */
+    private final HeapLoan loan;
     private @Nullable List<Chunk> chunks;
     private int verifiedChunks;
     private int pendingReads;
@@ -35,6 +38,7 @@ final class ObjectVerification {
         this.tier = tier;
         this.segment = segment;
         this.done = done;
+        this.loan = new HeapLoan(tier.context.env.shards());
         this.steps = new TaskSteps(tier.context, "verify an upload");
         this.resume = () -> steps.run(this::start);
     }
@@ -68,7 +72,7 @@ final class ObjectVerification {
         } else if (verifiedChunks < chunks.size()) {
             // Only repeated reads of one chunk show whether it is damaged.
             int count = steps.isFailing() ? 1 : TierSettings.CHUNKS_IN_PART;
-            read(chunks.subList(verifiedChunks, Math.min(chunks.size(), verifiedChunks + count)));
+            readWithinPart(chunks.subList(verifiedChunks, Math.min(chunks.size(), verifiedChunks + count)));
         } else {
             tier.objects.store().put(tier.objects.key(segment.name() + BucketLayout.VERIFIED_SUFFIX),
                     BucketLayout.markerContent(), PutCondition.NONE, steps.then(version -> {
@@ -76,6 +80,20 @@ final class ObjectVerification {
                         stop();
                         done.onSuccess(version);
                     }, this::onFailed));
+        }
+    }
+
+    /** A chunk has whole batches, so it can have any size. */
+    private void readWithinPart(List<Chunk> next) {
+        long sizeBytes = next.stream().mapToLong(Chunk::sizeBytes).sum();
+        if (sizeBytes <= tier.context.settings.partBytes(tier.objects.store())) {
+            read(next);
+        } else if (next.size() > 1) {
+            readWithinPart(next.subList(0, next.size() - 1));
+        } else if (loan.tryRaiseTo(sizeBytes, HeapLoan.Purpose.STORED_BATCH)) {
+            read(next);
+        } else {
+            steps.runIn(HeapLoan.RETRY_NANOS, this::advance);
         }
     }
 
@@ -94,6 +112,7 @@ final class ObjectVerification {
         } else if (readError != null) {
             onFailed(readError);
         } else {
+            loan.lowerTo(0);
             steps.succeeded();
             verifiedChunks += all.size();
             advance();
@@ -113,6 +132,7 @@ final class ObjectVerification {
     }
 
     private void releaseSlot() {
+        loan.lowerTo(0);
         if (hasSlot) {
             hasSlot = false;
             tier.context.uploads.release();

@@ -3,6 +3,7 @@ package dev.seedlog.tier;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.HeapLoan;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.store.StoreDone;
@@ -52,6 +53,8 @@ final class RemoteCache<T> {
     private final Supplier<TierSettings> settings;
     private final Consumer<T> onEvicted;
     private final Timer timer;
+    /** The memory above the limit. */
+    private final HeapLoan loan;
     /** The entries that are loaded or being loaded, the least recently used one first. */
     private final Map<Key, Entry<T>> entries = new LinkedHashMap<>();
     private final Map<Key, Entry<T>> waiting = new LinkedHashMap<>();
@@ -106,6 +109,7 @@ final class RemoteCache<T> {
             Consumer<T> onEvicted) {
         this.onEvicted = onEvicted;
         this.env = env;
+        this.loan = new HeapLoan(env.shards());
         this.maxBytes = maxBytes;
         this.quota = quota;
         this.settings = settings;
@@ -196,7 +200,18 @@ final class RemoteCache<T> {
                 usedBytes -= chargedBytes(entry);
             }
         }
-        return usedBytes + sizeBytes <= maxBytes || entries.size() < MIN_ENTRIES;
+        repay();
+        long excessBytes = usedBytes + sizeBytes - maxBytes;
+        // The store has another copy while it reads.
+        return excessBytes <= 0 || entries.size() < MIN_ENTRIES
+                && loan.tryRaiseTo(excessBytes + sizeBytes, HeapLoan.Purpose.STORED_BATCH);
+    }
+
+    private void repay() {
+        if (loan.bytes() > 0
+                && (usedBytes <= maxBytes || entries.values().stream().noneMatch(each -> each.isLoading))) {
+            loan.lowerTo(Math.max(0, usedBytes - maxBytes));
+        }
     }
 
     private void loadWaiting() {
@@ -235,6 +250,7 @@ final class RemoteCache<T> {
         entry.source.read.accept(StoreDone.of(value -> {
             entry.isLoading = false;
             entry.value = value;
+            repay();
             entry.pinnedSinceNanos = env.clock().nanoTime();
             entry.untilNanos = entry.pinnedSinceNanos + PINNED_NANOS;
             if (usedBytes > maxBytes && !timer.armed()) {
@@ -249,6 +265,7 @@ final class RemoteCache<T> {
         entry.isLoading = false;
         entries.remove(entry.source.key);
         usedBytes -= chargedBytes(entry);
+        repay();
         entry.damage = entry.damagedReads.confirms(error) ? error : null;
         entry.untilNanos = env.clock().nanoTime()
                 + Math.min(ABANDONED_NANOS, settings.get().backoffNanosAfter(++entry.failures));

@@ -102,9 +102,11 @@ final class RemoteReader {
         return cursor.batch();
     }
 
-    /** The records are copied, because the cache may reuse their memory before the response is sent. */
-    private static FileRegion regionOf(BufferSlice chunk, int from, int to) {
-        return new MemoryRegion(BufferSlice.of(chunk.slice(from, to - from).toByteArray()));
+    /** The records are copied if the cache may reuse their memory, or if they would keep the chunk's rest. */
+    private FileRegion regionOf(BufferSlice chunk, int from, int to) {
+        BufferSlice records = chunk.slice(from, to - from);
+        boolean isShared = !tier.context.chunkBuffers.fits(chunk.lengthBytes()) && to - from == chunk.lengthBytes();
+        return new MemoryRegion(isShared ? records : BufferSlice.of(records.toByteArray()));
     }
 
     /** Requests the next chunks, as far as the local log does not have their records. */

@@ -3,6 +3,7 @@ package dev.seedlog.tier;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.HeapLoan;
 import dev.seedlog.env.store.ObjectUpload;
 import dev.seedlog.env.store.PutCondition;
 import dev.seedlog.env.store.StoreDone;
@@ -35,6 +36,8 @@ final class SegmentUpload {
     private final ChunkTable chunks;
     private final int partBytes;
     private final int sliceBytes;
+    /** The memory for a batch that is larger than a part. */
+    private final HeapLoan loan;
     private UnsafeBuffer part;
     private int filledBytes;
     private long nextOffset;
@@ -52,6 +55,7 @@ final class SegmentUpload {
         this.tier = tier;
         this.name = name;
         this.done = done;
+        this.loan = new HeapLoan(tier.context.env.shards());
         this.steps = new TaskSteps(tier.context, "upload a segment");
         this.object = tier.objects.store().upload(tier.objects.key(name + BucketLayout.LOG_SUFFIX));
         this.chunks = new ChunkTable(settings.chunkBytes());
@@ -86,6 +90,7 @@ final class SegmentUpload {
 
     private void releasePart() {
         part = new UnsafeBuffer(new byte[0]);
+        loan.lowerTo(0);
     }
 
     private void advance() {
@@ -119,6 +124,10 @@ final class SegmentUpload {
             awaitDisk();
         } else if (region == null) {
             fail("the local log no longer has offset " + nextOffset);
+        } else if (region.sizeBytes() > partBytes
+                && !loan.tryRaiseTo(region.sizeBytes(), HeapLoan.Purpose.STORED_BATCH)) {
+            region.release();
+            steps.runIn(HeapLoan.RETRY_NANOS, this::advance);
         } else {
             try {
                 copy(region);
@@ -154,6 +163,10 @@ final class SegmentUpload {
         object.append(new BufferSlice(part, 0, partBytes), steps.then(sent -> {
             filledBytes -= partBytes;
             System.arraycopy(part.byteArray(), partBytes, part.byteArray(), 0, filledBytes);
+            if (loan.bytes() > 0 && filledBytes <= partBytes) {
+                part = new UnsafeBuffer(Arrays.copyOf(part.byteArray(), partBytes + sliceBytes));
+                loan.lowerTo(0);
+            }
             advance();
         }, this::fail));
     }

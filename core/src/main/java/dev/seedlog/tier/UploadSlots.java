@@ -13,10 +13,6 @@ final class UploadSlots {
         this.count = count;
     }
 
-    int used() {
-        return used;
-    }
-
     /** Takes a slot. If none is free, {@code retry} is called when one is, unless it is {@link #cancel}ed. */
     boolean tryAcquire(Runnable retry) {
         if (used == count) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ProducerIdFloodTest {
 
     private static final int MAX_PRODUCERS = 4;
-    private static final int PRODUCER_BYTES = 256;
+    private static final int PRODUCER_BYTES = 288;
 
     private final LedPartition partition =
             new LedPartition(CoordinatorLogSettings.DEFAULT, MAX_PRODUCERS * PRODUCER_BYTES).lead().turns();

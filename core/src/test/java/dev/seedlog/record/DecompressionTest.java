@@ -112,10 +112,10 @@ class DecompressionTest {
     @Test
     void aSnappyBlockAboveTheNodesLimitAllocatesNothing() throws IOException {
         byte[] batch = withRecords(Compression.SNAPPY, Snappy.compress(new byte[4 * MEBIBYTE]), 1);
-        try (Codecs codecs = new Codecs(CodecInstances.pureJava(), MEBIBYTE)) {
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava(), new CodecMemory(MEBIBYTE, null))) {
             RecordReader reader = new RecordReader(codecs.second(), Integer.MAX_VALUE).wrap(TestBatches.wrap(batch));
             long before = Allocations.ofThisThread();
-            assertEquals(BatchError.TOO_LARGE, assertThrows(BadBatchException.class, reader::skim).error());
+            assertEquals(BatchError.EXCEEDS_HEAP, assertThrows(BadBatchException.class, reader::skim).error());
             assertTrue(Allocations.ofThisThread() - before < MEBIBYTE);
         }
     }

@@ -55,12 +55,12 @@ class LargeRewriteTest {
 
     @Test
     void theMemoryLimitsARewriteWhateverTheTopicAllows() {
-        try (Codecs codecs = new Codecs(CodecInstances.pureJava(), MAX_BATCH_BYTES)) {
+        try (Codecs codecs = new Codecs(CodecInstances.pureJava(), new CodecMemory(MAX_BATCH_BYTES, null))) {
             BatchRewriter limited = new BatchRewriter(codecs, CompressionLevels.DEFAULT,
                     RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
             BadBatchException rejection = assertThrows(BadBatchException.class,
                     () -> limited.rewrite(small, Compression.NONE, Integer.MAX_VALUE));
-            assertEquals(BatchError.TOO_LARGE, rejection.error());
+            assertEquals(BatchError.EXCEEDS_HEAP, rejection.error());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.env.LogLevels;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.real.base.Parking;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.jspecify.annotations.Nullable;
@@ -73,8 +75,9 @@ public final class RealNode implements AutoCloseable {
         }
         OneToOneConcurrentArrayQueue<Object>[][] mailboxes =
                 RealShards.mailboxes(options.shards(), options.mailboxSlots());
+        AtomicLongArray totals = new AtomicLongArray(NodeTotal.values().length);
         for (int i = 0; i < loops.length; i++) {
-            RealShards shards = new RealShards(i, options.mailboxSlots(), mailboxes, parkings);
+            RealShards shards = new RealShards(i, options.mailboxSlots(), mailboxes, parkings, totals);
             loops[i] = new ShardLoop(selectors[i], parkings[i], shards, options, services);
         }
     }

@@ -22,7 +22,7 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
         int flushThreads, SocketSettings sockets, FileAccess fileAccess) {
 
     private static final int KIBI = 1024;
-    /** With so much memory, the budget of a shard holds a request of the default socket.request.max.bytes. */
+    /** With so much memory, a shard's shares hold its pools, a part of an upload, and a follower's response. */
     private static final long SHARD_MEMORY_BYTES = 244L * KIBI * KIBI;
     private static final int SMALL_MACHINE_CORES = 4;
     /**

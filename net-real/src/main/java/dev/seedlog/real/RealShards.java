@@ -1,10 +1,12 @@
 package dev.seedlog.real;
 
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Shards;
 import dev.seedlog.real.base.Parking;
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
@@ -23,12 +25,15 @@ final class RealShards implements Shards {
     private final int self;
     private final int slots;
     private final Route[] routes;
+    private final AtomicLongArray totals;
 
     /**
      * @param queues all mailboxes of the node, {@code [from][to]}
      * @param owners wake the receivers
      */
-    RealShards(int self, int slots, OneToOneConcurrentArrayQueue<Object>[][] queues, Parking[] owners) {
+    RealShards(int self, int slots, OneToOneConcurrentArrayQueue<Object>[][] queues, Parking[] owners,
+            AtomicLongArray totals) {
+        this.totals = totals;
         this.self = self;
         this.slots = slots;
         this.routes = new Route[owners.length];
@@ -63,6 +68,11 @@ final class RealShards implements Shards {
     @Override
     public long memoryBytes() {
         return ProcessMemory.maxBytes();
+    }
+
+    @Override
+    public long addTo(NodeTotal total, long bytes) {
+        return totals.addAndGet(total.ordinal(), bytes);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.seedlog.simworld;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
@@ -60,6 +61,16 @@ final class ShardMail implements Shards {
     @Override
     public int count() {
         return process.shardCount();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return process.machine().memoryBytes();
+    }
+
+    @Override
+    public long addTo(NodeTotal total, long bytes) {
+        return process.addTo(total, bytes);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seedlog.simworld;
 
+import dev.seedlog.env.Shards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ final class SimMachine {
     private boolean powered = true;
     private boolean rejecting;
     private int boots = 1;
+    private long memoryBytes = Shards.DEFAULT_MEMORY_BYTES;
 
     /** Observes what happens to a machine and so to its processes. */
     interface Observer {
@@ -109,5 +111,14 @@ final class SimMachine {
 
     private SimClock newClock() {
         return new SimClock(context, context.stream("clock/" + host + "/" + boots), clock, this::clockChanged);
+    }
+
+    /** The heap of each process. */
+    long memoryBytes() {
+        return memoryBytes;
+    }
+
+    void setMemory(long bytes) {
+        memoryBytes = bytes;
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Probes;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -172,6 +173,16 @@ public final class SimNode {
         if (running()) {
             shards.resume();
         }
+    }
+
+    /** Sets the heap that the processes of this machine divide among their budgets. Call it before a start. */
+    public void setMemory(long bytes) {
+        machine.setMemory(bytes);
+    }
+
+    /** The value of a total of the last process. */
+    public long total(NodeTotal total) {
+        return process == null ? 0 : process.addTo(total, 0);
     }
 
     /** Whether the process is running. */

@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.TlsConfig;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -30,6 +31,7 @@ final class SimProcess {
 
     private final SimContext context;
     private final SimMachine machine;
+    private final long[] totals = new long[NodeTotal.values().length];
     private final String name;
     private final int node;
     private final int incarnation;
@@ -245,5 +247,10 @@ final class SimProcess {
         List<Endpoint> open = List.copyOf(connections);
         connections.clear();
         return open;
+    }
+
+    long addTo(NodeTotal total, long bytes) {
+        totals[total.ordinal()] += bytes;
+        return totals[total.ordinal()];
     }
 }

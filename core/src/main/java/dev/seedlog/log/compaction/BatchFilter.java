@@ -9,6 +9,7 @@ import dev.seedlog.log.CompactableLog;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.log.producer.ProducerStates;
 import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.CodecMemory;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
@@ -107,6 +108,17 @@ final class BatchFilter {
     /** Releases the memory of rewritten batches, until the next {@link #begin}. */
     void release() {
         builder = null;
+        reader.release();
+    }
+
+    /** The memory for large batches, which the {@link KeyMapper} shares. */
+    CodecMemory memory() {
+        return codecs.memory();
+    }
+
+    /** Releases the memory of the last batch. */
+    void releaseBatch() {
+        builder = new BatchBuilder(codecs, CompressionLevels.DEFAULT);
         reader.release();
     }
 
@@ -229,7 +241,7 @@ final class BatchFilter {
     private void beginRewrite(RecordBatch batch, boolean newHorizon) {
         long allowedBytes = Math.max(MIN_ALLOWED_BYTES, 2L * batch.sizeBytes());
         requireBuilder().begin(batch.baseOffset(), Compression.forId(batch.compressionId()))
-                .maxSize((int) Math.min(allowedBytes, codecs.maxRewrittenBytes()))
+                .maxSize((int) Math.min(allowedBytes, Integer.MAX_VALUE))
                 .leaderEpoch(batch.partitionLeaderEpoch())
                 .producer(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
                 .transactional(batch.isTransactional())

@@ -70,4 +70,9 @@ final class KeyMapper {
         keys.release();
         reader.release();
     }
+
+    /** Releases the memory of the last batch. */
+    void releaseBatch() {
+        reader.release();
+    }
 }

@@ -16,6 +16,7 @@ import dev.seedlog.log.segment.BatchChunks;
 import dev.seedlog.log.segment.Segment;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.BatchError;
 import dev.seedlog.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +135,11 @@ final class LogCompaction implements OngoingCompaction {
             end(State.ABANDONED);
             throw e;
         } catch (CorruptFileException | BadBatchException e) {
+            if (e instanceof BadBatchException bad && bad.error() == BatchError.MEMORY_SHORT) {
+                LOGGER.info("Compaction of {} is postponed: {}", log.directory(), e.getMessage());
+                abandon();
+                return false;
+            }
             List<Segment> read = state == State.MAPPING ? segments : group;
             if (segmentNumber < read.size()) {
                 log.suspect(read.get(segmentNumber));
@@ -186,10 +192,10 @@ final class LogCompaction implements OngoingCompaction {
         segmentNumber++;
     }
 
-    /** Returns false if the next batches have to be prefetched first. */
+    /** Returns false if the next batches have to be prefetched first, or wait for memory. */
     private boolean loadChunk(Segment segment) {
         if (chunk == null && isWarm(segment)) {
-            chunk = chunks.load(segment, position);
+            chunk = chunks.tryLoad(segment, position, filter.memory()::tryCopy);
         }
         return chunk != null;
     }
@@ -215,8 +221,16 @@ final class LogCompaction implements OngoingCompaction {
         }
         position += chunk.position();
         workedBytes += chunk.position();
-        chunk = null;
+        releaseChunk();
         return false;
+    }
+
+    private void releaseChunk() {
+        chunk = null;
+        if (filter.memory().isBorrowing()) {
+            mapper.releaseBatch();
+            filter.releaseBatch();
+        }
     }
 
     /** Whether the next bytes of a segment are in memory. If not, they are prefetched. */
@@ -255,7 +269,7 @@ final class LogCompaction implements OngoingCompaction {
         if (work == KeyMapper.FULL) {
             log.context().probes().hit("log.cleaner.map-full");
             segmentNumber = segments.size();
-            chunk = null;
+            releaseChunk();
             isInBatch = false;
             return 0;
         }
@@ -462,9 +476,10 @@ final class LogCompaction implements OngoingCompaction {
         return state == State.DONE || state == State.ABANDONED || state == State.STOPPED;
     }
 
-    /** Whether it waits for a truncation, which does not call back. */
+    /** Whether it waits for memory or a truncation, which do not call back. */
     boolean mustLookAgain() {
-        return state == State.SWAPPING && requireNonNull(swap).waitsForTruncation();
+        return (state == State.MAPPING || state == State.COPYING) && !prefetching
+                || state == State.SWAPPING && requireNonNull(swap).waitsForTruncation();
     }
 
     /** The reason why the log cannot be compacted. */

@@ -22,7 +22,7 @@ public record CleanerConfig(boolean enabled, long backoffMs, long keyMapBytes, d
 
     /** The settings of one shard of a node. Memory and rate are divided by the number of shards. */
     public static CleanerConfig of(Config config, Shards shards) {
-        long keyMapBytes = config.getLong(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE)/ shards.count();
+        long keyMapBytes = config.getLong(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE) / shards.count();
         if (!config.isSet(BrokerConfigKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE)) {
             keyMapBytes = Math.min(keyMapBytes, shards.partOf(HeapShare.CLEANER_KEYS));
         }

@@ -1,8 +1,11 @@
 package dev.seedlog.log.segment;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.record.BatchCursor;
 import java.nio.ByteOrder;
+import java.util.function.IntPredicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,11 @@ public final class BatchChunks {
      * @throws CorruptFileException if there is no batch
      */
     public BatchCursor load(Segment segment, int position) {
+        return requireNonNull(tryLoad(segment, position, sizeBytes -> true));
+    }
+
+    /** Like {@link #load}, but returns null if a batch needs a buffer of its own whose size is denied. */
+    public @Nullable BatchCursor tryLoad(Segment segment, int position, IntPredicate mayAllocate) {
         int left = segment.sizeBytes() - position;
         if (chunk == null) {
             chunk = new UnsafeBuffer(new byte[CHUNK_BYTES]);
@@ -30,6 +38,9 @@ public final class BatchChunks {
         if (size >= LENGTH_AT + Integer.BYTES) {
             long first = LENGTH_AT + Integer.BYTES + (long) buffer.getInt(LENGTH_AT, ByteOrder.BIG_ENDIAN);
             if (first > size && first <= left) {
+                if (!mayAllocate.test((int) first)) {
+                    return null;
+                }
                 buffer = new UnsafeBuffer(new byte[(int) first]);
                 size = read(segment, position, buffer, (int) first);
             }

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.WorkTime;
 import dev.seedlog.record.BadBatchException;
+import dev.seedlog.record.BatchError;
 import dev.seedlog.record.BatchRewriter;
 import dev.seedlog.record.BatchValidation;
 import dev.seedlog.record.BatchValidator;
@@ -16,12 +18,17 @@ import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.TimestampType;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Validates a producer's batch, and rewrites it if its topic stores it in another form. Both can stop after a slice of
  * work and continue in a later turn. The object is reused for the next batch.
  */
 final class BatchPreparation {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchPreparation.class);
+
+    private final RepeatedEvents withoutMemory = new RepeatedEvents(LOG::warn);
     private final Codecs codecs;
     private final Clock clock;
     private final ProduceMetrics metrics;
@@ -77,6 +84,7 @@ final class BatchPreparation {
                 rewrite(untilWork - validator.work());
             }
         } catch (BadBatchException e) {
+            logIfOfMemory(e.error(), e.getMessage());
             rejection = AppendOutcome.rejected(e.error().errorCode(), e.getMessage());
         }
         long work = validator.work() + (rewriter == null ? 0 : rewriter.work());
@@ -91,6 +99,7 @@ final class BatchPreparation {
             return;
         }
         if (!validation.isValid()) {
+            logIfOfMemory(validation.error(), validation.message());
             rejection = AppendOutcome.rejected(validation.error().errorCode(), validation.message(),
                     validation.defects());
         } else if (validation.rewriteNeeded()) {
@@ -99,6 +108,13 @@ final class BatchPreparation {
                     settings.rules().maxBatchBytes());
         } else {
             stored = received.slice(0, validation.batchSizeBytes());
+        }
+    }
+
+    private void logIfOfMemory(BatchError error, @Nullable String message) {
+        if (error.isOfMemory()) {
+            withoutMemory.add(clock.nanoTime(), "Rejected a batch with " + error.errorCode(),
+                    " for topic " + topic + ": " + message);
         }
     }
 

@@ -63,7 +63,6 @@ public final class DeferredAppends {
      * @param then receives the outcome, unless the client has disconnected
      */
     public void add(PartitionLeader leader, Batch batch, boolean wasAttempted, Consumer<AppendOutcome> then) {
-        batch.request.hold(batch.records.lengthBytes());
         Queue queue = queues.get(leader);
         if (queue == null) {
             queue = new Queue(leader);
@@ -89,7 +88,8 @@ public final class DeferredAppends {
 
         private Waiting(Batch batch, Consumer<AppendOutcome> then) {
             this.request = batch.request;
-            this.records = BufferSlice.of(batch.records.toByteArray());
+            // A batch that has waited for its verification is a copy already.
+            this.records = batch.verification != null ? batch.records : request.holdCopy(batch.records);
             this.grant = batch.grant;
             this.acks = batch.acks;
             this.verification = batch.verification;

@@ -13,6 +13,7 @@ import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.BatchError;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.record.RecordBatch;
@@ -108,6 +109,10 @@ public final class LeaderAppender {
         } else if (preparation.advance()) {
             outcome = preparation.rejection() != null ? preparation.rejection()
                     : append(leader, preparation, acks, verification);
+            if (outcome.error() == BatchError.MEMORY_SHORT.errorCode()) {
+                BufferSlice received = preparation.received();
+                firstBatches.onRejected(leader, batchView.wrap(received.buffer(), received.offset()));
+            }
         } else {
             return AppendOutcome.UNFINISHED;
         }

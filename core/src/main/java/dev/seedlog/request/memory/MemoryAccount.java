@@ -1,5 +1,7 @@
 package dev.seedlog.request.memory;
 
+import org.jspecify.annotations.Nullable;
+
 /** The memory of one connection, fetch session or cache in a {@link MemoryBudget}. A closed account ignores charges. */
 public final class MemoryAccount {
 
@@ -21,6 +23,7 @@ public final class MemoryAccount {
     private final MemoryBudget budget;
     private final Owner owner;
     private long bytes;
+    private @Nullable AccountLoan loan;
     private int waiters;
     private boolean ofNode;
     private boolean closed;
@@ -38,9 +41,46 @@ public final class MemoryAccount {
     /** Charges memory that is in use already. A negative number releases memory. */
     public void charge(long moreBytes) {
         if (!closed && moreBytes != 0) {
+            long before = budgetBytes();
             bytes += moreBytes;
-            budget.add(ofNode, moreBytes);
+            if (budget.needsLoan(moreBytes)) {
+                loan().add(moreBytes);
+            } else if (loan != null && bytes < loan.bytes()) {
+                loan.lowerTo(budget.needsLoan(bytes) ? bytes : 0);
+            }
+            budget.add(ofNode, budgetBytes() - before);
         }
+    }
+
+    /** Has the loan cover so many bytes, which were charged in small pieces. */
+    public void borrow(long chargedBytes) {
+        if (!closed && budget.needsLoan(chargedBytes)) {
+            long before = budgetBytes();
+            loan().add(Math.min(chargedBytes, bytes) - loan().bytes());
+            budget.add(ofNode, budgetBytes() - before);
+        }
+    }
+
+    /** The bytes that count in the shard's budget. The others are borrowed. */
+    long budgetBytes() {
+        return loan == null ? bytes : bytes - loan.bytes();
+    }
+
+    private AccountLoan loan() {
+        if (loan == null) {
+            loan = budget.newLoan(this);
+        }
+        return loan;
+    }
+
+    /** Whether so many bytes can be allocated, after a wait if necessary. */
+    public boolean canHold(long bufferBytes) {
+        return budget.canHold(bufferBytes);
+    }
+
+    /** Like {@link #hasRoom}, for a single buffer, which is borrowed if it is large. */
+    public boolean mayAllocate(long bufferBytes) {
+        return budget.needsLoan(bufferBytes) ? loan().hasRoom(bufferBytes) : hasRoom(bufferBytes);
     }
 
     /** Whether so many bytes may be allocated. With 0 bytes: whether the budget is not short for this account. */

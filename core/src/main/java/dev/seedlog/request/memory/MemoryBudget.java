@@ -1,6 +1,9 @@
 package dev.seedlog.request.memory;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.HeapLoan;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
@@ -11,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory that clients can make a shard use. Each connection, fetch session or cache has a {@link MemoryAccount}.
@@ -25,6 +29,8 @@ import java.util.function.Predicate;
  * </ul>
  *
  * <p>Other nodes have a reserve beyond the limit, so that clients cannot stop replication or the quorum.
+ *
+ * <p>A single charge of more than a quarter of the budget is a {@link HeapLoan} instead, and does not count here.
  */
 public final class MemoryBudget {
 
@@ -32,10 +38,13 @@ public final class MemoryBudget {
     private static final int RESERVE_PART = 8;
     private static final int REQUEST_PART = 4;
     private static final long RETRY_NANOS = Nanos.ofMillis(100);
+    private static final int REPORTED_PART = 16;
+    private static final long MIN_LOAN_BYTES = 1024 * 1024;
 
     private final long maxBytes;
     private final long reserveBytes;
     private final Probes probes;
+    private final Timers timers;
     private final Timer wake;
     private final Timer retry;
     private final Set<MemoryAccount> accounts = new LinkedHashSet<>();
@@ -47,6 +56,8 @@ public final class MemoryBudget {
     private long usedBytes;
     private long nodeBytes;
     private long evictions;
+    private @Nullable NodeHeap heap;
+    private long reportedBytes;
 
     /** An account that continues when there is room for so many bytes. */
     private record Waiter(MemoryAccount account, long bytes, Runnable onRoom) {
@@ -57,9 +68,27 @@ public final class MemoryBudget {
         this.maxBytes = limitBytes;
         this.reserveBytes = limitBytes / RESERVE_PART;
         this.probes = probes;
+        this.timers = timers;
         this.wake = timers.create("memory budget", () -> serveWaiters(waiter -> false));
         this.retry = timers.create("stalled memory", this::evictStalled);
         setLimit(limitBytes);
+    }
+
+    /** Lets accounts borrow their large charges. */
+    public void borrowFrom(NodeHeap nodeHeap) {
+        heap = nodeHeap;
+    }
+
+    boolean canHold(long bytes) {
+        return bytes <= (needsLoan(bytes) ? requireNonNull(heap).newLoan().maxBytes() : grantableBytes(maxBytes));
+    }
+
+    boolean needsLoan(long bytes) {
+        return bytes > MIN_LOAN_BYTES && heap != null && bytes > Math.min(maxBytes / REQUEST_PART, limitBytes / 2);
+    }
+
+    AccountLoan newLoan(MemoryAccount account) {
+        return new AccountLoan(requireNonNull(heap).newLoan(), account.owner(), timers, () -> evict(List.of(account)));
     }
 
     /** Changes the limit, to at most the first one. Accounts are evicted in a later turn if they exceed it. */
@@ -77,7 +106,7 @@ public final class MemoryBudget {
     }
 
     /** The most that a budget with this limit grants to clients that ask. */
-    public static long grantableBytes(long limitBytes) {
+    private static long grantableBytes(long limitBytes) {
         return limitBytes - limitBytes / HEADROOM_PART;
     }
 
@@ -145,6 +174,10 @@ public final class MemoryBudget {
         if (ofNode) {
             nodeBytes += bytes;
         }
+        if (heap != null && Math.abs(usedBytes - reportedBytes) > maxBytes / REPORTED_PART) {
+            reportedBytes = usedBytes;
+            heap.onUsageChanged();
+        }
         if ((bytes > 0 ? usedBytes > limitBytes && isExhausted() : !waiters.isEmpty()) && !wake.armed()) {
             wake.startIn(0);
         }
@@ -203,7 +236,7 @@ public final class MemoryBudget {
                 continue;
             }
             if (waiter.bytes == 0 ? !isExhausted()
-                    : waiter.account.hasRoom(waiter.bytes) || fitsIntoSpare.test(waiter)) {
+                    : waiter.account.mayAllocate(waiter.bytes) || fitsIntoSpare.test(waiter)) {
                 waiter.account.waits(-1);
                 waiter.onRoom.run();
             } else {

@@ -48,8 +48,8 @@ final class MemorySurvey {
             if (!(withoutNodes && account.isOfNode())) {
                 // First, because the owner may bring its account up to date.
                 long movingBytes = account.owner().movingBytes();
-                Usage usage = new Usage(account, account.owner().user(), account.bytes(),
-                        account.bytes() - movingBytes);
+                Usage usage = new Usage(account, account.owner().user(), account.budgetBytes(),
+                        Math.min(account.budgetBytes(), account.bytes() - movingBytes));
                 usages.add(usage);
                 userBytes.merge(usage.user(), usage.bytes(), Long::sum);
             }

@@ -105,6 +105,11 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     }
 
     @Override
+    public void borrow(long bytes) {
+        account.borrow(bytes);
+    }
+
+    @Override
     public long maxRequestBytes() {
         return account.maxRequestBytes();
     }
@@ -494,6 +499,14 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 host.introduced(ClientConnection.this);
             }
             return serve(buffer, offset, lengthBytes);
+        }
+
+        @Override
+        public boolean onDropped(BufferSlice head, int frameBytes) {
+            input.update(0, host.nanoTime());
+            host.logDropped(remote().host(), frameBytes);
+            host.pipeline().rejectDropped(ClientConnection.this, head);
+            return !closed;
         }
 
         @Override

@@ -116,9 +116,9 @@ public final class ConnectionManager {
         return ConnectionMemory.minBudgetBytes(frameBytes);
     }
 
-    /** The largest frame that can be received in a budget of so many bytes. */
-    public static long maxFrameBytes(long budgetBytes) {
-        return ConnectionMemory.maxFrameBytes(budgetBytes);
+    /** The largest frame that can be received in so many bytes. */
+    public static long maxFrameBytes(long memoryBytes) {
+        return ConnectionMemory.maxFrameBytes(memoryBytes);
     }
 
     /**
@@ -272,9 +272,9 @@ public final class ConnectionManager {
         return budget;
     }
 
-    /** The size limit of a request: {@code socket.request.max.bytes}, if the budget can hold that. */
+    /** The size limit of a request: {@code socket.request.max.bytes}. */
     int maxFrameBytes() {
-        return (int) Math.min(limits.largestRequestBytes(), ConnectionMemory.maxFrameBytes(budget.limitBytes()));
+        return limits.largestRequestBytes();
     }
 
     ConnectionLimits limits() {
@@ -299,6 +299,11 @@ public final class ConnectionManager {
                 + " failed: " + login.reason(), "")) {
             env.probes().happened(login);
         }
+    }
+
+    void logDropped(String host, int frameBytes) {
+        limited.add(nanoTime(), "Rejected a request that can never fit into memory",
+                ": " + host + " sent " + frameBytes + " bytes; enlarge the heap, or send smaller requests");
     }
 
     void logEviction(String user, String host, long bytes) {

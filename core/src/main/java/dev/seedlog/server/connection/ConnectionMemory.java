@@ -1,7 +1,6 @@
 package dev.seedlog.server.connection;
 
 import dev.seedlog.request.memory.MemoryAccount;
-import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.FrameMemory;
 import org.agrona.MutableDirectBuffer;
@@ -34,9 +33,9 @@ final class ConnectionMemory implements FrameMemory {
         this.buffers = buffers;
     }
 
-    /** The largest frame that fits into a budget, together with the buffer that it grows from. */
-    static long maxFrameBytes(long budgetBytes) {
-        return MemoryBudget.grantableBytes(budgetBytes) / (GROWTH + 1) * GROWTH;
+    /** The largest frame that fits into so many bytes, together with the buffer that it grows from. */
+    static long maxFrameBytes(long memoryBytes) {
+        return memoryBytes / (GROWTH + 1) * GROWTH;
     }
 
     /** The smallest budget for a frame, with a margin for other connections. */
@@ -52,19 +51,27 @@ final class ConnectionMemory implements FrameMemory {
         }
         int capacity = FrameBuffers.capacityFor(wantedBytes);
         // The smallest buffer costs no more than the bytes that would wait for it.
-        if (capacity > FrameBuffers.MIN_BYTES && !account.hasRoom(capacity)) {
+        if (capacity > FrameBuffers.MIN_BYTES && !account.mayAllocate(capacity)) {
             account.await(capacity, () -> {
                 onFree.run();
                 onResumed.run();
             });
             return null;
         }
+        // Charged first: a large allocation takes long, and other shards must see its loan meanwhile.
+        account.charge(capacity);
         MutableDirectBuffer buffer = buffers.acquire(capacity, onFree);
         if (buffer != null) {
             frameBytes += capacity;
-            account.charge(capacity);
+        } else {
+            account.charge(-capacity);
         }
         return buffer;
+    }
+
+    @Override
+    public boolean canHold(int sizeBytes) {
+        return account.canHold((long) sizeBytes + sizeBytes / GROWTH);
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
+import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.replica.OffsetFound;
 import dev.seedlog.replica.OffsetSearch;
@@ -236,6 +237,8 @@ final class ListOffsetsHandler {
             }
             try {
                 return list(result.requireLeader(), asked, with);
+            } catch (BadBatchException e) {
+                return respond(asked, e.error().errorCode(), OffsetFound.NOTHING, version);
             } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
                 return respond(asked, lookup.errorOf(e), OffsetFound.NOTHING, version);
             }

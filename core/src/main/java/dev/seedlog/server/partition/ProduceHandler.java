@@ -46,7 +46,6 @@ final class ProduceHandler {
 
     /** The client id with which Kafka accepts records for internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
-    private static final String NO_MEMORY = "the broker has too little memory to keep a request of this size";
     private static final short FIRST_VERSION_WITH_LEADERS = 10;
     private static final short FIRST_VERSION_BY_ID = 13;
 
@@ -108,9 +107,6 @@ final class ProduceHandler {
             TransactionVerification verification = replica.requireLeader().verificationOf(records,
                     response.protocol() == TransactionProtocol.IMPLICIT);
             if (verification != null) {
-                if (!response.context.canHold(records.lengthBytes())) {
-                    return response.pending.addRejected(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
-                }
                 response.appendLater(requireNonNull(grant), replica, records, verification);
                 return null;
             }
@@ -183,9 +179,6 @@ final class ProduceHandler {
                     return pending.add(leader, outcome);
                 }
             }
-            if (!context.canHold(records.lengthBytes())) {
-                return pending.addRejected(ErrorCode.MESSAGE_TOO_LARGE, NO_MEMORY);
-            }
             undecided++;
             deferred.add(leader, new DeferredAppends.Batch(context, grant, records, requireAcks(), verification),
                     mayAttempt,
@@ -201,8 +194,7 @@ final class ProduceHandler {
                 TransactionVerification verification) {
             int place = parts.size();
             PartitionLeader leader = replica.requireLeader();
-            context.hold(records.lengthBytes());
-            BufferSlice copy = BufferSlice.of(records.toByteArray());
+            BufferSlice copy = context.holdCopy(records);
             undecided++;
             verification.await(context.guardCallback(error -> {
                 if (lookup.grants().renew(grant) == null) {

@@ -3,6 +3,7 @@ package dev.seedlog.server.pipeline;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestOrigin;
@@ -130,6 +131,23 @@ public final class RequestPipeline {
         RequestContext context = new RequestContext(origin, api, header);
         origin.begin(context);
         handleUnchecked(context, row, request);
+    }
+
+    /**
+     * Rejects a request of which only the first bytes were kept. A response must name all partitions of its request, so
+     * only a produce for one partition gets MESSAGE_TOO_LARGE. Any other request ends its connection.
+     */
+    public void rejectDropped(RequestOrigin connection, BufferSlice head) {
+        ApiTable.Row<?> row = apis.find(Api.PRODUCE);
+        DroppedProduce produce = DroppedProduce.read(head);
+        if (row == null || produce == null || !connection.isLoggedIn()
+                || !row.definition().serves(produce.header().requestApiVersion())) {
+            connection.close(CloseReason.OVER_LIMIT);
+        } else {
+            RequestContext context = new RequestContext(connection, Api.PRODUCE, produce.header());
+            connection.begin(context);
+            context.respond(produce.rejection());
+        }
     }
 
     /** The current frame; valid during the handler's call. */

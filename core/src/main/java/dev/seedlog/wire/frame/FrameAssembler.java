@@ -2,6 +2,7 @@ package dev.seedlog.wire.frame;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.Connection;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -20,6 +21,7 @@ public final class FrameAssembler {
     private static final int SIZE_BYTES = Integer.BYTES;
     private static final int TLS_HANDSHAKE = 0x1603;
     private static final int TLS_ALERT = 0x1503;
+    private static final int HEAD_BYTES = 1024;
 
     private final Connection connection;
     private final FrameMemory buffers;
@@ -33,6 +35,8 @@ public final class FrameAssembler {
     /** The buffer of the incomplete frame, and the number of bytes in it. */
     private @Nullable MutableDirectBuffer partial;
     private int partialFilled;
+    /** The first bytes of an incomplete frame that the memory cannot hold. */
+    private byte @Nullable [] droppedHead;
 
     /** Received bytes that are split later, because reads are held or a frame waits for memory. */
     private @Nullable DirectBuffer waiting;
@@ -133,12 +137,7 @@ public final class FrameAssembler {
                 }
             } else {
                 int missing = size - partialFilled;
-                if (partial == null && to - at >= missing) {
-                    sizeFilled = 0;
-                    handOn(buffer, at, missing);
-                } else if (collect(buffer, at, to - at) && partialFilled == size) {
-                    finishPartial();
-                } else {
+                if (!continueFrame(buffer, at, to - at)) {
                     return;
                 }
                 at += missing;
@@ -148,6 +147,47 @@ public final class FrameAssembler {
                 }
             }
         }
+    }
+
+    /** Returns whether the frame has ended. */
+    private boolean continueFrame(DirectBuffer buffer, int offset, int available) {
+        if (partial == null && droppedHead == null && available >= size) {
+            sizeFilled = 0;
+            handOn(buffer, offset, size);
+        } else if (isDropped()) {
+            return drop(buffer, offset, Math.min(size - partialFilled, available));
+        } else if (collect(buffer, offset, available) && partialFilled == size) {
+            finishPartial();
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean isDropped() {
+        if (droppedHead == null && partial == null && !buffers.canHold(size)) {
+            droppedHead = new byte[HEAD_BYTES];
+        }
+        return droppedHead != null;
+    }
+
+    /** Returns whether the frame has ended. A client may not read its error before it has sent all of it. */
+    private boolean drop(DirectBuffer buffer, int offset, int length) {
+        byte[] head = requireNonNull(droppedHead);
+        if (partialFilled < HEAD_BYTES) {
+            buffer.getBytes(offset, head, partialFilled, Math.min(length, HEAD_BYTES - partialFilled));
+        }
+        partialFilled += length;
+        if (partialFilled < size) {
+            return false;
+        }
+        droppedHead = null;
+        partialFilled = 0;
+        sizeFilled = 0;
+        if (!handler.onDropped(BufferSlice.of(head), size)) {
+            close();
+        }
+        return true;
     }
 
     private void splitWaiting() {

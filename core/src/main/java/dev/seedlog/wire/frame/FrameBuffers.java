@@ -206,6 +206,9 @@ public final class FrameBuffers implements FrameMemory {
         if (freeList != null && buffer.byteBuffer() != null && keptBytes + capacity <= maxKeptBytes) {
             keptBytes += capacity;
             freeList.add(buffer);
+        } else {
+            // A request that waits for its response still refers to the buffer, and must not keep its memory.
+            buffer.wrap(new byte[0]);
         }
     }
 

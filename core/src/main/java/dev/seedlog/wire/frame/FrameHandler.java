@@ -1,5 +1,6 @@
 package dev.seedlog.wire.frame;
 
+import dev.seedlog.base.BufferSlice;
 import org.agrona.DirectBuffer;
 
 /** Receives the frames of a connection in order. */
@@ -21,5 +22,16 @@ public interface FrameHandler {
      */
     default void onBadSize(FrameSizeException problem) {
         throw problem;
+    }
+
+    /**
+     * A frame has ended that the {@link FrameMemory} cannot hold.
+     *
+     * @param head its first bytes; the others were dropped
+     * @return false if the connection was closed
+     */
+    default boolean onDropped(BufferSlice head, int frameBytes) {
+        onBadSize(new FrameSizeException("there is no memory for a frame of " + frameBytes + " bytes"));
+        return false;
     }
 }

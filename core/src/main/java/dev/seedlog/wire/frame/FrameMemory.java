@@ -15,6 +15,11 @@ public interface FrameMemory {
      */
     @Nullable MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree);
 
+    /** Whether a frame of this size can get a buffer, if it waits long enough. */
+    default boolean canHold(int frameBytes) {
+        return true;
+    }
+
     /** Releases a buffer. Its bytes are valid until the end of the turn. */
     void release(MutableDirectBuffer buffer);
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.ShardMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -177,5 +178,12 @@ public abstract class ShardsContract extends WorldTest {
             });
         }
         world().runUntil("all got a reply", () -> replies.size() == taken[0] + taken[1]);
+    }
+
+    @Test
+    void allShardsAddToTheSameTotals() {
+        assertEquals(5, number(shards.get(0), env -> (int) env.shards().addTo(NodeTotal.LOANS, 5)));
+        assertEquals(3, number(shards.get(2), env -> (int) env.shards().addTo(NodeTotal.LOANS, -2)));
+        assertEquals(0, number(shards.get(1), env -> (int) env.shards().addTo(NodeTotal.STATE, 0)));
     }
 }

@@ -8,6 +8,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.LogInternals;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.CodecMemory;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.Compression;
 import dev.seedlog.record.CompressionLevels;
@@ -73,7 +74,7 @@ class HostileCompactionTest {
 
     @Test
     void aBatchAboveTheMemoryLimitIsNotRewritten() {
-        compacted.codecs = new Codecs(CodecInstances.pureJava(), 1 << 16);
+        compacted.codecs = new Codecs(CodecInstances.pureJava(), new CodecMemory(1 << 16, null));
         compacted.startCleaner();
         allowSegmentsOf(4 << 20);
         compacted.put("a=old", "b=" + "x".repeat(1 << 18), "a=new");

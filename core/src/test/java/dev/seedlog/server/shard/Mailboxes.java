@@ -2,6 +2,7 @@ package dev.seedlog.server.shard;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.Shards;
 import java.util.ArrayDeque;
@@ -47,6 +48,11 @@ final class Mailboxes implements Shards {
     @Override
     public int count() {
         return 2;
+    }
+
+    @Override
+    public long addTo(NodeTotal total, long bytes) {
+        throw new UnsupportedOperationException("these shards only exchange messages");
     }
 
     @Override

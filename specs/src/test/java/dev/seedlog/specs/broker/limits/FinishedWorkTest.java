@@ -1,16 +1,21 @@
 package dev.seedlog.specs.broker.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.log.Batches;
 import dev.seedlog.real.TestCertificates;
 import dev.seedlog.record.Compression;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.sim.driver.WireClient;
+import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.RetainedMemory;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -77,7 +82,7 @@ class FinishedWorkTest {
         records.read("plain");
         assertNoBuffer(cluster, valueBytes, "a search and a fetch");
         records.create("small", Map.of("segment.bytes", "1048576"));
-        assertNotEquals(ErrorCode.NONE, records.produce("small", 0, plain));
+        assertEquals(ErrorCode.RECORD_LIST_TOO_LARGE, records.produce("small", 0, plain));
         assertNoBuffer(cluster, valueBytes, "a rejection");
         records.replicate("snappy", Map.of(), new LargeRecords(cluster, 4 * VALUE_BYTES).snappyBlock());
         records.read("snappy");
@@ -122,9 +127,24 @@ class FinishedWorkTest {
     }
 
     @Test
+    void norDoesAProduceThatWaitsForItsFollower() {
+        try (var cluster = simulated().controllers(1).start()) {
+            cluster.createTopic(TopicSpec.named("t").replicationFactor(2));
+            cluster.followersOf("t", 0).get(0).pause();
+            WireClient producer = cluster.leaderOf("t", 0).connect();
+            producer.send(Api.PRODUCE, DataPath.PRODUCE_VERSION, DataPath.produceRequest("t", Uuid.ZERO, 0,
+                    DataPath.ALL, DataPath.bytes(Batches.at(DataPath.NOW).records(1, VALUE_BYTES))));
+            assertNoBuffer(cluster, VALUE_BYTES, "the leader's append");
+            assertFalse(producer.hasResponse());
+        }
+    }
+
+    @Test
     void norDoCoordinators() {
-        try (var cluster = simulated().brokers(1).config("offsets.topic.num.partitions", "1").topic("t", 1, 1).start()) {
-            var offset = OffsetCommitRequest.OffsetCommitRequestPartition.builder().committedMetadata("m".repeat(4_000));
+        try (var cluster =
+                simulated().brokers(1).config("offsets.topic.num.partitions", "1").topic("t", 1, 1).start()) {
+            var offset =
+                    OffsetCommitRequest.OffsetCommitRequestPartition.builder().committedMetadata("m".repeat(4_000));
             var topic = OffsetCommitRequest.OffsetCommitRequestTopic.builder().name("t")
                     .partitions(Collections.nCopies(VALUE_BYTES / 4_000, offset.build())).build();
             var commit = OffsetCommitRequest.builder().groupId("g").topics(List.of(topic)).build();

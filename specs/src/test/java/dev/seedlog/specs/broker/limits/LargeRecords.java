@@ -66,6 +66,8 @@ final class LargeRecords {
 
     void create(String topic, Map<String, String> settings) {
         cluster.createTopic(TopicSpec.named(topic).partitions(PARTITIONS).replicas(1, 2).configs(settings));
+        IntStream.range(0, PARTITIONS).forEach(number -> cluster.awaitUntil("the broker leads",
+                () -> DataPath.fetch(client, topic, number, 0).errorCode() == 0));
     }
 
     ErrorCode produce(String topic, int partition, byte[] batch) {
@@ -76,8 +78,6 @@ final class LargeRecords {
     void replicate(String topic, Map<String, String> settings, byte[] batch) {
         create(topic, settings);
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            int number = partition;
-            cluster.awaitUntil("the broker leads", () -> DataPath.fetch(client, topic, number, 0).errorCode() == 0);
             assertEquals(ErrorCode.NONE, produce(topic, partition, batch));
         }
     }
@@ -99,7 +99,8 @@ final class LargeRecords {
         replicate(topic, Map.of("remote.storage.enable", "true", "local.retention.bytes", "1", "segment.ms", "1000"),
                 batch);
         roll(topic);
-        cluster.awaitUntil("the local segment is deleted", () -> DataPath.listOffset(client, 8, topic, -4).offset() > 0);
+        cluster.awaitUntil("the local segment is deleted",
+                () -> DataPath.listOffset(client, 8, topic, -4).offset() > 0);
     }
 
     private void roll(String topic) {
@@ -108,11 +109,13 @@ final class LargeRecords {
     }
 
     private void awaitFirstBatches(String topic, int records) {
-        IntStream.range(0, PARTITIONS).forEach(number -> cluster.awaitUntil(topic + " has a batch of " + records, () -> {
-            cluster.runFor(Duration.ofMillis(200));
-            return DataPath.fetch(client, topic, number, 0).records() instanceof Payload.Bytes bytes
-                    && bytes.slice().lengthBytes() > 0
-                    && new RecordBatch().wrap(bytes.slice().buffer(), bytes.slice().offset()).recordCount() == records;
-        }));
+        IntStream.range(0, PARTITIONS)
+                .forEach(number -> cluster.awaitUntil(topic + " has a batch of " + records, () -> {
+                    cluster.runFor(Duration.ofMillis(200));
+                    return DataPath.fetch(client, topic, number, 0).records() instanceof Payload.Bytes bytes
+                            && bytes.slice().lengthBytes() > 0
+                            && new RecordBatch().wrap(bytes.slice().buffer(), bytes.slice().offset())
+                                    .recordCount() == records;
+                }));
     }
 }

@@ -1,0 +1,11 @@
+package dev.seedlog.env;
+
+/** A number of bytes that all shards of a process add to. It begins at 0. */
+public enum NodeTotal {
+    /** The stored state whose unused shares are lent. */
+    STATE,
+    /** The memory in the shards' budgets for clients. */
+    CLIENTS,
+    /** The memory of all {@link HeapLoan}s. */
+    LOANS
+}

@@ -1,0 +1,105 @@
+package dev.seedlog.record;
+
+import dev.seedlog.env.HeapLoan;
+import dev.seedlog.env.Shards;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the memory for the batch that a set of {@link Codecs} works on. Three things have no small bound: a copy of
+ * the batch, a block of snappy, and the result of a rewrite. Beyond the set's own share they take a {@link HeapLoan}.
+ */
+public final class CodecMemory {
+    /** A growing buffer is larger than its content, and is copied. */
+    private static final int REWRITE_FACTOR = 2;
+
+    private final int ownBytes;
+    private final @Nullable Shards lender;
+    private final @Nullable HeapLoan loan;
+    private long batchBytes;
+    private long copyBytes;
+    private long blockBytes;
+    private long rewrittenBytes;
+
+    /**
+     * Starts without a batch.
+     *
+     * @param ownBytes the size up to which nothing is borrowed; a rewritten batch may have twice as much
+     * @param lender null if larger batches are rejected
+     */
+    public CodecMemory(int ownBytes, @Nullable Shards lender) {
+        this.ownBytes = ownBytes;
+        this.lender = lender;
+        this.loan = lender == null ? null : new HeapLoan(lender);
+    }
+
+    CodecMemory another() {
+        return new CodecMemory(ownBytes, lender);
+    }
+
+    int ownBytes() {
+        return ownBytes;
+    }
+
+    /** Whether a stored batch may be read into memory now. It counts until its {@link RecordReader} is released. */
+    public boolean tryCopy(int sizeBytes) {
+        if (loan != null && sizeBytes > ownBytes) {
+            if (!loan.tryRaiseTo(sizeBytes, HeapLoan.Purpose.STORED_BATCH)) {
+                return false;
+            }
+            copyBytes = sizeBytes;
+        }
+        return true;
+    }
+
+    /** Whether the current batch has a loan. */
+    public boolean isBorrowing() {
+        return loan != null && loan.bytes() > 0;
+    }
+
+    void begin(RecordBatch batch) {
+        batchBytes = batch.sizeBytes();
+    }
+
+    /** Makes room for a decompressed block, or throws a {@link BadBatchException}. */
+    void requireBlock(int sizeBytes) {
+        if (sizeBytes > ownBytes) {
+            blockBytes = Math.max(blockBytes, sizeBytes);
+            borrow();
+        }
+    }
+
+    /** Makes room for the result of a rewrite so far, or throws a {@link BadBatchException}. */
+    void requireRewritten(int sizeBytes) {
+        if (sizeBytes > 2L * ownBytes) {
+            rewrittenBytes = Math.max(rewrittenBytes, sizeBytes);
+            borrow();
+        }
+    }
+
+    private void borrow() {
+        long neededBytes = blockBytes + REWRITE_FACTOR * rewrittenBytes;
+        // The batch itself may be a loan of its request.
+        if (loan == null || batchBytes + neededBytes > loan.maxBytes()) {
+            throw new BadBatchException(BatchError.EXCEEDS_HEAP, "the batch needs at least "
+                    + (batchBytes + neededBytes) + " bytes to be decompressed or rewritten; enlarge the broker's heap");
+        }
+        if (!loan.tryRaiseTo(copyBytes + neededBytes, HeapLoan.Purpose.NEXT_STEP)) {
+            throw shortage();
+        }
+    }
+
+    /** The error for a batch whose loan was denied. */
+    public static BadBatchException shortage() {
+        return new BadBatchException(BatchError.MEMORY_SHORT, "other large batches use the memory that this one needs");
+    }
+
+    void release() {
+        batchBytes = 0;
+        copyBytes = 0;
+        blockBytes = 0;
+        rewrittenBytes = 0;
+        if (loan != null) {
+            loan.lowerTo(0);
+        }
+    }
+}
