@@ -168,7 +168,7 @@ enum CheckBug {
             Bug.in("request.grant.Grants", "renew/1", PlantedGrantBugs.NeverRenewed.class)),
     /** No budget of stored state rejects a request. */
     STATE_UNLIMITED("over-budget", VerdictOfSeed.NONE,
-            Bug.in("machine.StateBudget", "admit/2", PlantedBugs.Nothing.class)),
+            Bug.in("machine.StateBudget", "admit/4", PlantedBugs.Nothing.class)),
     /** A partition admits any number of producer ids. */
     PRODUCERS_UNLIMITED("over-budget", VerdictOfSeed.NONE,
             Bug.in("replica.leader.ProducerBudget", "rejectionOfNewProducer/1", PlantedBugs.Nothing.class)),
