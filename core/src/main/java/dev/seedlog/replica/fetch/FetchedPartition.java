@@ -73,6 +73,11 @@ public final class FetchedPartition {
         return requireNonNull(served());
     }
 
+    /** Watches the partition for its next change. The result must have no error. */
+    void watch() {
+        requested.watch(requireServed());
+    }
+
     void servedBy(ServedPartition newServed) {
         served = newServed;
         topic = newServed.log().partition().topic();

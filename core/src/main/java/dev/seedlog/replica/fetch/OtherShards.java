@@ -37,6 +37,10 @@ public interface OtherShards {
     default void cancel(int shard, long id) {
     }
 
+    /** Removes another shard's part of a session of this one. */
+    default void endPart(int shard, int sessionId) {
+    }
+
     /** Removes a session of another shard, if it belongs to the principal that starts a new one here. */
     default void endSession(int sessionId, Principal principal) {
     }

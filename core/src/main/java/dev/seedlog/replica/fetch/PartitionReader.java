@@ -64,7 +64,7 @@ public final class PartitionReader {
     }
 
     /** Reads for a new fetch. Records a follower's offsets first. */
-    ShardFetchResult readFirst(ShardFetchRequest request) {
+    ShardFetchResult readFirst(PartitionReads request) {
         ShardFetchResult result = locate(request);
         countRequests(result.partitions());
         if (request.reader().isFollower()) {
@@ -83,13 +83,13 @@ public final class PartitionReader {
     }
 
     /** Reads again for a waiting fetch. */
-    ShardFetchResult readAgain(ShardFetchRequest request) {
+    ShardFetchResult readAgain(PartitionReads request) {
         ShardFetchResult result = locate(request);
         read(request, result);
         return result;
     }
 
-    private ShardFetchResult locate(ShardFetchRequest request) {
+    private ShardFetchResult locate(PartitionReads request) {
         ShardFetchResult result = new ShardFetchResult(request.partitions().size());
         for (SessionPartition partition : request.partitions()) {
             result.add(locate(request.reader(), partition));
@@ -268,7 +268,7 @@ public final class PartitionReader {
      * Reads partitions in order until max_bytes is reached. The first batch is returned even if it is larger, so that
      * the client can continue.
      */
-    private void read(ShardFetchRequest request, ShardFetchResult result) {
+    private void read(PartitionReads request, ShardFetchResult result) {
         for (FetchedPartition partition : result.partitions()) {
             if (partition.isReadable()) {
                 boolean first = result.sizeBytes() == 0;

@@ -1,14 +1,11 @@
 package dev.seedlog.replica.fetch;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
-import dev.seedlog.wire.message.FetchRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  * <li>The {@link FetchSession} returns the partitions to read: those in the request, and those of earlier requests that
  * may have changed.
- * <li>Each shard reads its partitions: this one with {@link PartitionReader}, others after a message. Leaders record a
- * follower's offsets before they read.
+ * <li>Each shard reads its partitions: this one with {@link PartitionReader}, others as a {@link RemoteFetch}. Leaders
+ * record a follower's offsets before they read.
  * <li>The fetch is complete when all shards have read and there are min_bytes of records, or when a partition has an
  * error or another urgent result. Otherwise it waits. When a partition changes, its shard reads again.
  * <li>After max_wait_ms, the fetch completes with the records so far.
@@ -45,13 +42,9 @@ public final class PendingFetch implements Waiter {
     private final FetchSession session;
     private final boolean incremental;
     private final FetchReader reader;
-    private final int maxBytes;
-    private final int minBytes;
-    private final int maxWaitMs;
+    private final FetchLimits limits;
     private final Receiver receiver;
-    private List<OtherShard> others = List.of();
-    private int missingResults;
-    private long otherShardsNanos;
+    private final List<RemoteFetch> others = new ArrayList<>();
     private @Nullable Timer wait;
     @LateInit
     private Rereads rereads;
@@ -73,23 +66,16 @@ public final class PendingFetch implements Waiter {
         void onFailure(Throwable cause);
     }
 
-    /**
-     * Creates a fetch that has just arrived.
-     *
-     * @param maxBytes the size limit of the records in the response; one larger batch is allowed
-     */
+    /** Creates a fetch that has just arrived. */
     public PendingFetch(PartitionReader partitions, OtherShards shards, Timers timers, FetchSession session,
-            FetchRequest request, FetchReader reader, int maxBytes, Receiver receiver) {
+            FetchReader reader, FetchLimits limits, Receiver receiver) {
         this.partitions = partitions;
         this.shards = shards;
         this.timers = timers;
         this.session = session;
         this.incremental = session.isIncremental();
         this.reader = reader;
-        this.maxBytes = maxBytes;
-        // The response cannot reach a higher min_bytes than its size limit.
-        this.minBytes = Math.min(request.minBytes(), maxBytes);
-        this.maxWaitMs = request.maxWaitMs();
+        this.limits = limits;
         this.receiver = receiver;
     }
 
@@ -101,23 +87,40 @@ public final class PendingFetch implements Waiter {
     public boolean begin() {
         session.setReader(reader, partitions.acls());
         if (shards.count() > 1) {
-            askOthers();
+            for (RemotePart remote : session.distribute(shards)) {
+                others.add(remote.fetch(reader, limits, this::onRemoteResult));
+            }
         }
-        ShardFetchResult own = partitions.readFirst(ownRequest());
-        if (missingResults > 0) {
-            own.release();
-        } else {
+        ShardFetchResult own = partitions.readFirst(ownReads());
+        if (hasAllResults()) {
             completeOrWait(own);
+        } else {
+            own.release();
         }
         return done;
+    }
+
+    private void onRemoteResult() {
+        if (hasAllResults()) {
+            resume(false);
+        }
+    }
+
+    private boolean hasAllResults() {
+        for (RemoteFetch other : others) {
+            if (!other.hasResult()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Drops the fetch, because the client has disconnected. */
     public void abandon() {
         if (!done) {
             end();
-            session.responded(this);
-            others.forEach(OtherShard::release);
+            session.part().onComplete(this);
+            others.forEach(other -> other.finish().release());
         }
     }
 
@@ -129,7 +132,7 @@ public final class PendingFetch implements Waiter {
         }
         own.release();
         for (FetchedPartition partition : own.partitions()) {
-            partition.requested().watch(partition.served(), session);
+            partition.watch();
             if (!mustReturn(partition)) {
                 restIfRead(partition);
             }
@@ -137,7 +140,7 @@ public final class PendingFetch implements Waiter {
     }
 
     private boolean beginToWait(ShardFetchResult own) {
-        int waitMs = Math.max(coldWaitMs(own), maxWaitMs);
+        int waitMs = Math.max(coldWaitMs(own), limits.maxWaitMs());
         if (waitMs <= 0 || session.size() == 0) {
             return false;
         }
@@ -147,21 +150,21 @@ public final class PendingFetch implements Waiter {
         });
         wait.startIn(Nanos.ofMillis(waitMs));
         rereads = new Rereads(timers, () -> resume(false));
-        session.await(this);
+        session.part().await(this);
         return true;
     }
 
-    private ShardFetchRequest ownRequest() {
-        List<SessionPartition> own = session.active();
+    private PartitionReads ownReads() {
+        List<SessionPartition> own = session.part().active();
         if (!others.isEmpty()) {
             own.removeIf(SessionPartition::isElsewhere);
         }
-        return new ShardFetchRequest(own, reader, maxBytes, minBytes, maxWaitMs > 0);
+        return new PartitionReads(own, reader, limits.maxBytes());
     }
 
     private ShardFetchResult readAgain() {
         reading = true;
-        ShardFetchResult own = partitions.readAgain(ownRequest());
+        ShardFetchResult own = partitions.readAgain(ownReads());
         reading = false;
         return own;
     }
@@ -195,25 +198,25 @@ public final class PendingFetch implements Waiter {
     private boolean isEnough(ShardFetchResult own) {
         boolean urgent = own.isUrgent();
         long sizeBytes = own.sizeBytes();
-        for (OtherShard other : others) {
-            urgent |= requireNonNull(other.newest).isUrgent();
-            sizeBytes += other.newest.sizeBytes();
+        for (RemoteFetch other : others) {
+            urgent |= other.newest().isUrgent();
+            sizeBytes += other.newest().sizeBytes();
         }
-        return urgent || sizeBytes >= minBytes;
+        return urgent || sizeBytes >= limits.minBytes();
     }
 
     private int coldWaitMs(ShardFetchResult own) {
         int waitMs = own.coldWaitMs();
-        for (OtherShard other : others) {
-            waitMs = Math.max(waitMs, requireNonNull(other.newest).coldWaitMs());
+        for (RemoteFetch other : others) {
+            waitMs = Math.max(waitMs, other.newest().coldWaitMs());
         }
         return waitMs;
     }
 
     private void complete(ShardFetchResult own) {
         end();
-        partitions.countRead(reader, own);
         List<FetchedPartition> found = others.isEmpty() ? own.partitions() : inOrder(own);
+        partitions.countRead(reader, own);
         limitBytes(found);
         partitions.countSent(reader, found);
         List<FetchedPartition> returned = new ArrayList<>(found.size());
@@ -224,8 +227,16 @@ public final class PendingFetch implements Waiter {
             }
             restIfRead(partition);
         }
-        session.responded(this);
-        receiver.onComplete(returned, otherShardsNanos);
+        session.part().onComplete(this);
+        receiver.onComplete(returned, otherShardsNanos());
+    }
+
+    private long otherShardsNanos() {
+        long nanos = 0;
+        for (RemoteFetch other : others) {
+            nanos += other.workNanos();
+        }
+        return nanos;
     }
 
     private boolean mustReturn(FetchedPartition found) {
@@ -233,8 +244,8 @@ public final class PendingFetch implements Waiter {
     }
 
     private void restIfRead(FetchedPartition found) {
-        if (partitions.canBeIdle(reader, found)) {
-            session.setIdle(found, reader);
+        if (session.id() != FetchSession.NOT_KEPT && partitions.canBeIdle(reader, found)) {
+            session.part().setIdle(found, reader);
         }
     }
 
@@ -244,7 +255,6 @@ public final class PendingFetch implements Waiter {
             wait.stop();
             rereads.stop();
         }
-        others.forEach(OtherShard::cancel);
     }
 
     /** Removes records that exceed max_bytes, or were truncated since they were read. */
@@ -257,79 +267,28 @@ public final class PendingFetch implements Waiter {
             }
             boolean first = bytesLeft == Long.MAX_VALUE;
             if (partition.isValid() && (first || sizeBytes <= Math.min(bytesLeft, partition.maxBytes()))) {
-                bytesLeft = (first ? maxBytes : bytesLeft) - sizeBytes;
+                bytesLeft = (first ? limits.maxBytes() : bytesLeft) - sizeBytes;
             } else {
                 partition.dropRecords();
             }
         }
     }
 
+    /** Takes the results of the other shards, without the partitions that have left the session meanwhile. */
     private List<FetchedPartition> inOrder(ShardFetchResult own) {
         List<FetchedPartition> found = new ArrayList<>(own.partitions());
-        for (OtherShard other : others) {
-            requireNonNull(other.newest).partitions()
-                    .forEach(partition -> found.add(partitions.ifStillGranted(reader, partition)));
+        for (RemoteFetch other : others) {
+            for (FetchedPartition partition : other.finish().partitions()) {
+                SessionPartition requested = session.part().find(partition.target());
+                if (requested == null) {
+                    partition.release();
+                } else {
+                    partition.requestedAs(requested);
+                    found.add(partitions.ifStillGranted(reader, partition));
+                }
+            }
         }
         found.sort(Comparator.comparingLong(partition -> partition.requested().place()));
         return found;
-    }
-
-    private void askOthers() {
-        OtherShard[] byNumber = new OtherShard[shards.count()];
-        others = new ArrayList<>();
-        for (SessionPartition partition : session.active()) {
-            int owner = shards.ownerOf(partition.target());
-            partition.elsewhere(owner != OtherShards.HERE);
-            if (partition.isElsewhere()) {
-                if (byNumber[owner] == null) {
-                    byNumber[owner] = new OtherShard(owner);
-                    others.add(byNumber[owner]);
-                }
-                byNumber[owner].owned.add(partition);
-            }
-        }
-        missingResults = others.size();
-        others.forEach(OtherShard::ask);
-    }
-
-    /** Another shard that owns some of the partitions. */
-    private final class OtherShard {
-        private final int number;
-        private final List<SessionPartition> owned = new ArrayList<>();
-        private long id;
-        /** Null until the first result. */
-        private @Nullable ShardFetchResult newest;
-
-        private OtherShard(int number) {
-            this.number = number;
-        }
-
-        private void ask() {
-            id = shards.fetch(number, new ShardFetchRequest(owned, reader, maxBytes, minBytes, maxWaitMs > 0).copy(),
-                    this::onResult);
-        }
-
-        private void onResult(ShardFetchResult result) {
-            missingResults -= newest == null ? 1 : 0;
-            release();
-            newest = result;
-            otherShardsNanos += result.workNanos();
-            result.isOf(owned);
-            if (missingResults == 0) {
-                resume(false);
-            }
-        }
-
-        private void cancel() {
-            if (newest == null || newest.hasMore()) {
-                shards.cancel(number, id);
-            }
-        }
-
-        private void release() {
-            if (newest != null) {
-                newest.release();
-            }
-        }
     }
 }

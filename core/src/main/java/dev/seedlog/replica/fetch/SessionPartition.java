@@ -7,7 +7,6 @@ import dev.seedlog.replica.served.ShortageField;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A partition in a fetch session, with the client's position and the offsets that it has received. */
@@ -16,35 +15,33 @@ public final class SessionPartition {
     private static final long UNSENT = -1;
 
     private final FetchTarget target;
-    private final @Nullable Consumer<SessionPartition> onMoved;
+    private final SessionPart part;
     private FetchRequest.FetchPartition wanted;
     private long sentHighWatermark = UNSENT;
     private long sentLogStartOffset = UNSENT;
     /** The position in the read order. */
     private long place;
-    /** Whether another shard owns the partition. */
-    private boolean elsewhere;
+    /** Null unless another shard owns the partition. */
+    private @Nullable RemotePart remote;
     /** The grant of the last read. */
     private @Nullable Grant grant;
     /** Null while the partition is not watched. */
     private @Nullable Watch watch;
 
-    /**
-     * @param onMoved called when the watched partition has changed; null if another shard's client reads it
-     */
-    SessionPartition(FetchTarget target, FetchRequest.FetchPartition wanted,
-            @Nullable Consumer<SessionPartition> onMoved) {
+    /** The state of a partition that its owner needs from the session's shard. */
+    public record Position(FetchTarget target, FetchRequest.FetchPartition wanted, long sentHighWatermark,
+            long sentLogStartOffset, long place) {
+    }
+
+    SessionPartition(SessionPart part, FetchTarget target, FetchRequest.FetchPartition wanted, long place) {
+        this.part = part;
         this.target = target;
-        this.onMoved = onMoved;
+        this.place = place;
         want(wanted);
     }
 
-    /** A copy without the session, for another shard. */
-    SessionPartition copy() {
-        SessionPartition copy = new SessionPartition(target, wanted, null);
-        copy.recordResponse(sentHighWatermark, sentLogStartOffset);
-        copy.grant = grant;
-        return copy;
+    Position position() {
+        return new Position(target, wanted, sentHighWatermark, sentLogStartOffset, place);
     }
 
     /** The partition. */
@@ -81,11 +78,15 @@ public final class SessionPartition {
     }
 
     boolean isElsewhere() {
-        return elsewhere;
+        return remote != null;
     }
 
-    void elsewhere(boolean isElsewhere) {
-        elsewhere = isElsewhere;
+    @Nullable RemotePart remote() {
+        return remote;
+    }
+
+    void leaveTo(RemotePart owner) {
+        remote = owner;
     }
 
     long place() {
@@ -96,14 +97,11 @@ public final class SessionPartition {
         place = newPlace;
     }
 
-    /**
-     * Watches for the next change, or the end of the leader epoch: it marks the partition as active, then notifies
-     * {@code waiter}.
-     */
-    void watch(@Nullable ServedPartition served, Waiter waiter) {
+    /** Watches for the next change, or the end of the leader epoch. Either makes the partition active. */
+    void watch(ServedPartition served) {
         if (watch == null) {
-            watch = new Watch(this, waiter);
-            requireNonNull(served).await(watch);
+            watch = new Watch(this);
+            served.await(watch);
         }
     }
 
@@ -111,13 +109,8 @@ public final class SessionPartition {
     void unwatch() {
         if (watch != null) {
             watch.watched = null;
-            watch.waiter = null;
             watch = null;
         }
-    }
-
-    boolean isWatched() {
-        return watch != null;
     }
 
     /** Whether the client is a follower with an old high watermark or log start offset (KIP-1166). */
@@ -138,31 +131,27 @@ public final class SessionPartition {
 
     private void wake() {
         unwatch();
-        if (onMoved != null) {
-            onMoved.accept(this);
-        }
+        part.wake(this);
     }
 
     /** Watches for one change. A partition may keep a watch that has ended, so that has no reference to the fetch. */
     private static final class Watch implements Waiter {
         private @Nullable SessionPartition watched;
-        private @Nullable Waiter waiter;
 
-        private Watch(SessionPartition watched, Waiter waiter) {
+        private Watch(SessionPartition watched) {
             this.watched = watched;
-            this.waiter = waiter;
         }
 
         @Override
         public void moved(ServedPartition partition) {
-            Waiter notified = waiter;
-            requireNonNull(watched).wake();
-            requireNonNull(notified).moved(partition);
+            SessionPartition moved = requireNonNull(watched);
+            moved.wake();
+            moved.part.onMoved(partition);
         }
 
         @Override
         public boolean done() {
-            return watched == null || requireNonNull(waiter).done();
+            return watched == null;
         }
     }
 }

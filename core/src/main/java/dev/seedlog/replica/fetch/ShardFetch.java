@@ -4,6 +4,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.Timers;
 import dev.seedlog.env.WorkTime;
+import dev.seedlog.replica.fetch.ShardFetchResult.Outlook;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.wire.ErrorCode;
@@ -11,51 +12,63 @@ import java.util.function.Consumer;
 
 /**
  * This shard's part of a fetch whose client is connected to another shard. It sends a first result at once. Until there
- * is enough data, it sends another one whenever a partition changes.
+ * is enough data, it sends another one whenever a partition changes. Each result has all active partitions.
  */
 public final class ShardFetch implements Waiter {
 
-    private final PartitionReader reader;
-    private final ShardFetchRequest request;
+    private final PartitionReader partitions;
+    private final SessionPart part;
+    private final FetchReader reader;
+    private final FetchLimits limits;
+    private final boolean isIncremental;
     private final Clock clock;
     private final RequestFailures failures;
     private final Consumer<ShardFetchResult> onResult;
     private final Rereads rereads;
+    /** The outlook of the last result. */
+    private Outlook outlook = Outlook.GROWING;
     private boolean reading;
-    private boolean done;
 
-    /** Creates a fetch that has just arrived. */
-    public ShardFetch(PartitionReader reader, ShardFetchRequest request, Clock clock, Timers timers,
-            RequestFailures failures, Consumer<ShardFetchResult> onResult) {
-        this.reader = reader;
-        this.request = request;
+    /** Creates a fetch that has just arrived, and applies its changes to the session. */
+    public ShardFetch(PartitionReader partitions, SessionPart part, ShardFetchRequest request, Clock clock,
+            Timers timers, RequestFailures failures, Consumer<ShardFetchResult> onResult) {
+        this.partitions = partitions;
+        this.part = part;
+        this.reader = request.reader();
+        this.limits = request.limits();
+        this.isIncremental = request.isIncremental();
         this.clock = clock;
         this.rereads = new Rereads(timers, this::readAgain);
         this.failures = failures;
         this.onResult = onResult;
+        part.onFetch(clock.nanoTime());
+        part.apply(request);
     }
 
     /** Reads for the first time. */
     public void begin() {
         WorkTime time = new WorkTime(clock);
         ShardFetchResult first = read(true);
-        send(first, request.waits() || first.coldWaitMs() > 0, time);
+        part.await(this);
+        send(first, watch(first, limits.maxWaitMs() > 0 || first.coldWaitMs() > 0), time);
     }
 
     /** Sends no further results. */
     public void cancel() {
-        done = true;
-        request.partitions().forEach(SessionPartition::unwatch);
+        outlook = Outlook.FINAL;
+        rereads.stop();
+        part.onComplete(this);
     }
 
     /** An unexpected exception fails all partitions, which completes the fetch. */
     private ShardFetchResult read(boolean isFirst) {
+        PartitionReads reads = new PartitionReads(part.active(), reader, limits.maxBytes());
         try {
-            return isFirst ? reader.readFirst(request) : reader.readAgain(request);
+            return isFirst ? partitions.readFirst(reads) : partitions.readAgain(reads);
         } catch (RuntimeException | StackOverflowError e) {
-            failures.contain("A fetch for another shard", request.reader().client().address(), e);
-            ShardFetchResult result = new ShardFetchResult(request.partitions().size());
-            for (SessionPartition partition : request.partitions()) {
+            failures.contain("A fetch for another shard", reader.client().address(), e);
+            ShardFetchResult result = new ShardFetchResult(reads.partitions().size());
+            for (SessionPartition partition : reads.partitions()) {
                 FetchedPartition failed = new FetchedPartition(partition, ErrorCode.UNKNOWN_SERVER_ERROR);
                 result.add(failed);
                 result.count(failed);
@@ -64,20 +77,28 @@ public final class ShardFetch implements Waiter {
         }
     }
 
-    private void send(ShardFetchResult result, boolean waits, WorkTime time) {
-        if (!waits || result.isEnough(request.minBytes())) {
-            cancel();
+    /** Watches the idle partitions of a result, and the others too if the fetch waits for more. */
+    private Outlook watch(ShardFetchResult result, boolean mayWait) {
+        boolean waits = mayWait && !result.isEnough(limits.minBytes());
+        for (FetchedPartition found : result.partitions()) {
+            if (isIncremental && !found.isInResponse() && partitions.canBeIdle(reader, found)) {
+                part.setIdle(found, reader);
+            }
+            if (waits) {
+                found.watch();
+            }
         }
-        reader.countRead(request.reader(), result);
-        watch(result);
-        result.leaveShard(!done, time.nanos());
-        onResult.accept(result);
+        return !waits ? Outlook.FINAL : part.activeCount() == 0 ? Outlook.IDLE : Outlook.GROWING;
     }
 
-    private void watch(ShardFetchResult result) {
-        if (!done) {
-            result.partitions().forEach(partition -> partition.requested().watch(partition.served(), this));
+    private void send(ShardFetchResult result, Outlook next, WorkTime time) {
+        outlook = next;
+        if (done()) {
+            cancel();
         }
+        partitions.countRead(reader, result);
+        result.leaveShard(outlook, time.nanos());
+        onResult.accept(result);
     }
 
     @Override
@@ -89,22 +110,19 @@ public final class ShardFetch implements Waiter {
     }
 
     private void readAgain() {
-        if (done) {
-            return;
-        }
         WorkTime time = new WorkTime(clock);
         reading = true;
         ShardFetchResult result = read(false);
         reading = false;
-        if (result.sizeBytes() > 0 || result.isUrgent()) {
-            send(result, true, time);
-        } else {
-            watch(result);
+
+        Outlook next = watch(result, true);
+        if (result.sizeBytes() > 0 || next != outlook) {
+            send(result, next, time);
         }
     }
 
     @Override
     public boolean done() {
-        return done;
+        return outlook == Outlook.FINAL;
     }
 }

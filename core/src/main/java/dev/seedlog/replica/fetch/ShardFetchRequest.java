@@ -3,20 +3,12 @@ package dev.seedlog.replica.fetch;
 import java.util.List;
 
 /**
- * A request to one shard for its part of a fetch.
+ * A fetch for another shard, with the changes of that shard's {@link SessionPart} since the last one.
  *
- * @param partitions the partitions, in order
- * @param reader the sender of the fetch
- * @param maxBytes the size limit of the whole response
- * @param minBytes the response waits until it has so many bytes of records
- * @param waits whether the client accepts a delay
+ * @param sessionId {@link FetchSession#NOT_KEPT} if the part ends with this fetch
+ * @param isIncremental whether the response leaves out the partitions without news
+ * @param changed the partitions that a request has named or a response has contained
  */
-public record ShardFetchRequest(List<SessionPartition> partitions, FetchReader reader, int maxBytes, int minBytes,
-        boolean waits) {
-
-    /** The request with copies of the partitions, for another shard. */
-    ShardFetchRequest copy() {
-        return new ShardFetchRequest(partitions.stream().map(SessionPartition::copy).toList(), reader, maxBytes,
-                minBytes, waits);
-    }
+public record ShardFetchRequest(int sessionId, boolean isIncremental, List<SessionPartition.Position> changed,
+        List<FetchTarget> forgotten, FetchReader reader, FetchLimits limits) {
 }

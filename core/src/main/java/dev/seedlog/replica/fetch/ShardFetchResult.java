@@ -6,12 +6,25 @@ import java.util.List;
 /** The partitions that one shard has read, in the order of the request. The receiver releases the records. */
 public final class ShardFetchResult {
 
+    /** The results that another shard may send after this one. */
+    enum Outlook {
+        /** None: this one completes the fetch. */
+        FINAL,
+        /** One with more records. */
+        GROWING,
+        /** One as soon as a partition changes. Until then, all are idle. */
+        IDLE
+    }
+
+    /** The result of a shard without active partitions. */
+    static final ShardFetchResult IDLE = new ShardFetchResult(0);
+
     private final List<FetchedPartition> partitions;
     private long sizeBytes;
     private long heapBytes;
     private int coldWaitMs;
     private boolean urgent;
-    private boolean more;
+    private Outlook outlook = Outlook.IDLE;
     private long workNanos;
 
     ShardFetchResult(int partitionCount) {
@@ -65,22 +78,19 @@ public final class ShardFetchResult {
     }
 
     /** Removes references to this shard's partitions before the result is sent to another shard. */
-    void leaveShard(boolean hasMore, long readNanos) {
+    void leaveShard(Outlook newOutlook, long readNanos) {
         workNanos = readNanos;
-        more = hasMore;
+        outlook = newOutlook;
         partitions.forEach(FetchedPartition::leaveShard);
     }
 
-    /** Connects a result of another shard with the partitions of this shard's session. */
-    void isOf(List<SessionPartition> requested) {
-        for (int i = 0; i < requested.size(); i++) {
-            partitions.get(i).requestedAs(requested.get(i));
-        }
+    Outlook outlook() {
+        return outlook;
     }
 
     /** Whether the other shard may send newer results. */
     public boolean hasMore() {
-        return more;
+        return outlook != Outlook.FINAL;
     }
 
     /** Releases all records. */

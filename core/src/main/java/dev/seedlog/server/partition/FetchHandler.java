@@ -5,6 +5,7 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.fetch.FetchLimits;
 import dev.seedlog.replica.fetch.FetchReader;
 import dev.seedlog.replica.fetch.FetchSession;
 import dev.seedlog.replica.fetch.FetchSessions;
@@ -79,8 +80,10 @@ public final class FetchHandler {
         shards.endSession(request.sessionId(), principal);
         FetchReader reader = FetchReader.of(request, context.version(), context.client());
         context.isOfFollower(reader.isFollower());
-        PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, request, reader,
-                Math.min(request.maxBytes(), maxBytes(context, reader)), new PendingFetch.Receiver() {
+        FetchLimits limits = new FetchLimits(Math.min(request.maxBytes(), maxBytes(context, reader)),
+                request.minBytes(), request.maxWaitMs());
+        PendingFetch fetch = new PendingFetch(partitions, shards, timers, session, reader, limits,
+                new PendingFetch.Receiver() {
                     @Override
                     public void onComplete(List<FetchedPartition> found, long otherShardsNanos) {
                         context.addOtherShard(otherShardsNanos);

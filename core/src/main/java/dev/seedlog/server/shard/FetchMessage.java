@@ -20,6 +20,10 @@ sealed interface FetchMessage extends ShardMessage {
     record Cancel(long id) implements FetchMessage {
     }
 
+    /** Removes the receiver's part of a session that has ended. */
+    record EndPart(int sessionId) implements FetchMessage {
+    }
+
     /** Closes a session, because its client has started a new one on another shard. */
     record EndSession(int sessionId, Principal principal) implements FetchMessage {
     }

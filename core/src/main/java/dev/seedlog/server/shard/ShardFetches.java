@@ -4,10 +4,12 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.Timers;
+import dev.seedlog.replica.fetch.FetchSession;
 import dev.seedlog.replica.fetch.FetchSessions;
 import dev.seedlog.replica.fetch.FetchTarget;
 import dev.seedlog.replica.fetch.OtherShards;
 import dev.seedlog.replica.fetch.PartitionReader;
+import dev.seedlog.replica.fetch.SessionPart;
 import dev.seedlog.replica.fetch.ShardFetch;
 import dev.seedlog.replica.fetch.ShardFetchRequest;
 import dev.seedlog.replica.fetch.ShardFetchResult;
@@ -31,6 +33,8 @@ public final class ShardFetches implements OtherShards {
     private final Long2ObjectHashMap<Consumer<ShardFetchResult>> requested = new Long2ObjectHashMap<>();
     /** The fetches that this shard reads for others, by shard and id. */
     private final List<Long2ObjectHashMap<ShardFetch>> served = new ArrayList<>();
+    /** This shard's parts of the sessions of others, by session id. Their memory is charged to the sessions. */
+    private final Long2ObjectHashMap<SessionPart> parts = new Long2ObjectHashMap<>();
     private long lastId;
     private boolean closed;
 
@@ -82,6 +86,11 @@ public final class ShardFetches implements OtherShards {
     }
 
     @Override
+    public void endPart(int shard, int sessionId) {
+        mailbox.send(shard, new FetchMessage.EndPart(sessionId));
+    }
+
+    @Override
     public void endSession(int sessionId, Principal principal) {
         int shard = sessionId % mailbox.count();
         if (sessionId > 0 && shard != mailbox.self()) {
@@ -114,6 +123,11 @@ public final class ShardFetches implements OtherShards {
             if (fetch != null) {
                 fetch.cancel();
             }
+        } else if (message instanceof FetchMessage.EndPart end) {
+            SessionPart part = parts.remove(end.sessionId());
+            if (part != null) {
+                part.end();
+            }
         } else if (message instanceof FetchMessage.EndSession end) {
             sessions.close(end.sessionId(), end.principal());
         }
@@ -121,7 +135,10 @@ public final class ShardFetches implements OtherShards {
 
     private void serve(int from, FetchMessage.Request message) {
         long id = message.id();
-        ShardFetch fetch = new ShardFetch(partitions, message.request(), clock, timers, failures, result -> {
+        int sessionId = message.request().sessionId();
+        SessionPart part = sessionId == FetchSession.NOT_KEPT ? new SessionPart()
+                : parts.computeIfAbsent(sessionId, any -> new SessionPart());
+        ShardFetch fetch = new ShardFetch(partitions, part, message.request(), clock, timers, failures, result -> {
             if (!result.hasMore()) {
                 served.get(from).remove(id);
             }

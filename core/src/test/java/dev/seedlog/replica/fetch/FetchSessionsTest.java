@@ -42,7 +42,7 @@ class FetchSessionsTest {
     void aFetchThatWantsNoSessionGetsNone() {
         FetchSession plan = open(request(0, -1, 0, 1));
         assertEquals(0, plan.id());
-        assertEquals(2, plan.active().size());
+        assertEquals(2, plan.part().active().size());
         assertEquals(0, sessions.size());
     }
 
@@ -50,43 +50,43 @@ class FetchSessionsTest {
     void aSessionReturnsOnlyChangedPartitions() {
         FetchSession first = open(request(0, 0, 0, 1));
         assertNotEquals(0, first.id());
-        first.active().forEach(
+        first.part().active().forEach(
                 partition -> assertTrue(tells(first, found(partition, 0, 10)),
                         "the first response contains all partitions"));
 
         FetchSession idle = open(request(first.id(), 1));
-        assertEquals(2, idle.active().size(), "the session keeps its partitions");
-        idle.active().forEach(partition -> assertFalse(tells(idle, found(partition, 0, 10)), "nothing changed"));
+        assertEquals(2, idle.part().active().size(), "the session keeps its partitions");
+        idle.part().active().forEach(partition -> assertFalse(tells(idle, found(partition, 0, 10)), "nothing changed"));
 
         FetchSession moved = open(request(first.id(), 2));
-        assertTrue(tells(moved, found(moved.active().get(0), 0, 11)), "the high watermark moved");
-        assertFalse(tells(moved, found(moved.active().get(1), 0, 10)));
+        assertTrue(tells(moved, found(moved.part().active().get(0), 0, 11)), "the high watermark moved");
+        assertFalse(tells(moved, found(moved.part().active().get(1), 0, 10)));
     }
 
     @Test
     void aServedPartitionMovesToTheEndOfTheSession() {
         FetchSession first = open(request(0, 0, 0, 1, 2));
-        tells(first, found(first.active().get(0), 100, 10));
+        tells(first, found(first.part().active().get(0), 100, 10));
         FetchSession second = open(request(first.id(), 1));
-        assertEquals(List.of(1, 2, 0), second.active().stream().map(each -> each.target().partition()).toList());
+        assertEquals(List.of(1, 2, 0), second.part().active().stream().map(each -> each.target().partition()).toList());
     }
 
     @Test
     void returnsAnErrorAndItsRecovery() {
         FetchSession first = open(request(0, 0, 0));
-        tells(first, found(first.active().get(0), 0, 10));
+        tells(first, found(first.part().active().get(0), 0, 10));
         FetchSession failing = open(request(first.id(), 1));
-        FetchedPartition error = new FetchedPartition(failing.active().get(0), ErrorCode.KAFKA_STORAGE_ERROR);
+        FetchedPartition error = new FetchedPartition(failing.part().active().get(0), ErrorCode.KAFKA_STORAGE_ERROR);
         assertTrue(tells(failing, error));
         FetchSession healed = open(request(first.id(), 2));
-        assertTrue(tells(healed, found(healed.active().get(0), 0, 10)));
+        assertTrue(tells(healed, found(healed.part().active().get(0), 0, 10)));
     }
 
     @Test
     void forgottenPartitionsLeaveTheSessionAndAnEmptyOneEnds() {
         FetchSession first = open(request(0, 0, 0, 1));
         FetchSession fewer = open(forgetting(first.id(), 1, 1));
-        assertEquals(1, fewer.active().size());
+        assertEquals(1, fewer.part().active().size());
         FetchSession none = open(forgetting(first.id(), 2, 0));
         assertEquals(0, none.id());
         assertEquals(0, sessions.size());

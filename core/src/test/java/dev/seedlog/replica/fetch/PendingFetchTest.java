@@ -98,7 +98,7 @@ class PendingFetchTest {
         for (int moved : new int[] {7, 2_999, 7, 0}) {
             topic.append(moved);
             moves += moved == 7 && moves > 0 ? 0 : 1;
-            assertEquals(moves, session.active().size(), "after partition " + moved);
+            assertEquals(moves, session.part().active().size(), "after partition " + moved);
             assertNull(response, "the fetch waits for more bytes");
         }
         topic.passMillis(MAX_WAIT_MS);
@@ -255,7 +255,7 @@ class PendingFetchTest {
         assertEquals(0, session.id());
         topic.append(2);
         assertEquals(List.of(0, 1, 2), named());
-        assertEquals(3, session.active().size());
+        assertEquals(3, session.part().active().size());
     }
 
     @Test
@@ -297,7 +297,7 @@ class PendingFetchTest {
     /** Another shard, which owns the partitions with even numbers. The test sets its responses. */
     private static final class TwoShards implements OtherShards {
         private final PartitionLeader leader;
-        private ShardFetchRequest request;
+        private final SessionPart part = new SessionPart();
         private Consumer<ShardFetchResult> onResult;
         private int cancelled;
 
@@ -308,13 +308,13 @@ class PendingFetchTest {
         private void send(CountedRegion... records) {
             ShardFetchResult result = new ShardFetchResult(records.length);
             for (int i = 0; i < records.length; i++) {
-                FetchedPartition found = new FetchedPartition(request.partitions().get(i), ErrorCode.NONE);
+                FetchedPartition found = new FetchedPartition(part.active().get(i), ErrorCode.NONE);
                 found.servedBy(leader);
                 found.found(new LogRead(false, false, records[i], true), null);
                 result.add(found);
                 result.count(found);
             }
-            result.leaveShard(true, 5);
+            result.leaveShard(ShardFetchResult.Outlook.GROWING, 5);
             onResult.accept(result);
         }
 
@@ -329,8 +329,8 @@ class PendingFetchTest {
         }
 
         @Override
-        public long fetch(int shard, ShardFetchRequest newRequest, Consumer<ShardFetchResult> newOnResult) {
-            request = newRequest;
+        public long fetch(int shard, ShardFetchRequest request, Consumer<ShardFetchResult> newOnResult) {
+            part.apply(request);
             onResult = newOnResult;
             return 1;
         }
@@ -354,10 +354,10 @@ class PendingFetchTest {
         sessionId = session.id();
         FetchReader reader = new FetchReader(brokerId, brokerId < 0 ? -1 : 100 + brokerId, (byte) 0, null, CLIENT);
         session.setReader(reader, partitions.acls());
-        reads = session.active().size();
+        reads = session.part().active().size();
         response = null;
         return new PendingFetch(partitions, shards == null ? OtherShards.NONE : shards, topic.timers(), session,
-                request, reader, MAX_BYTES, new PendingFetch.Receiver() {
+                reader, new FetchLimits(MAX_BYTES, minBytes, MAX_WAIT_MS), new PendingFetch.Receiver() {
                     @Override
                     public void onComplete(List<FetchedPartition> found, long nanos) {
                         onResponse.run();

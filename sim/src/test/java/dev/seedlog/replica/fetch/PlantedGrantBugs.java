@@ -32,12 +32,12 @@ public final class PlantedGrantBugs {
 
         @Advice.OnMethodEnter
         static void enter(@Advice.FieldValue("lookup") PartitionLookup lookup,
-                @Advice.Argument(0) ShardFetchRequest request) {
+                @Advice.Argument(0) PartitionReads request) {
             grantAll(lookup, request);
         }
     }
 
-    static void grantAll(PartitionLookup lookup, ShardFetchRequest request) {
+    static void grantAll(PartitionLookup lookup, PartitionReads request) {
         Grants unchecked = new Grants(Authorizer.NONE, lookup::image, lookup.clock());
         for (SessionPartition partition : request.partitions()) {
             String topic = lookup.nameOf(partition.target().topicId(), partition.target().topic());
