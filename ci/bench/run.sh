@@ -8,6 +8,8 @@
 #   --targets 'kafka seedlog floor'
 #                      the systems; ratios refer to the first. Others: flushed (seedlog.fsync.acks=true), authorized
 #                      (ACLs), kafka-tls, seedlog-tls, or the path of another checkout's bin/seedlog
+#   --shards '1 4'     measures each Seedlog with each number of shards, instead of its default
+#   --partitions 6     the partitions of a case's topic
 #   --pairs 3          how often each system is started, and how often it has a turn at each case
 #   --seconds 3        the longest time of a load
 #   --warm-up 40       the longest warm-up of a system, in seconds for each node
@@ -27,6 +29,7 @@
 #   txn-RECORDS-PRODUCERS        transactions of so many records, one after the other for each producer
 #   txn-transform                transactions that copy records and commit their offsets
 #   transactions                 seven of these
+#   wide                         one node with 4,000 partitions: a light load, creation, deletion, a kill
 #   ssl-engine                   the JDK's SSLEngine alone, as the floor of TLS
 set -euo pipefail
 cd "$(dirname "$0")/../.."

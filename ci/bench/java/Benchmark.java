@@ -1,10 +1,13 @@
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ObjDoubleConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Starts a cluster of each target, warms each up, and lets them take turns at the cases. Only one cluster runs at a
@@ -51,7 +54,12 @@ public final class Benchmark {
         Runtime.getRuntime().addShutdownHook(new Thread(this::end));
         try {
             for (int nodes : options.nodeCounts) {
-                compare(nodes);
+                if (!options.cases.isEmpty()) {
+                    compare(nodes);
+                }
+            }
+            if (options.wide) {
+                compareWide();
             }
             Figures.complete();
             return true;
@@ -101,6 +109,24 @@ public final class Benchmark {
         closeClusters();
     }
 
+    /** This case ends with a kill, so each turn has a node of its own. */
+    private void compareWide() throws Exception {
+        List<Target> order = new ArrayList<>(options.targets);
+        order.removeIf(Target::isFloor);
+        for (int pair : IntStream.rangeClosed(1, options.pairs).toArray()) {
+            for (Target target : order) {
+                var cluster = new BrokerCluster(target.with(target.label(), WideCase.SETTINGS), 1, 1,
+                        Files.createTempDirectory(WORK, "cluster"));
+                clusters.add(cluster);
+                cluster.start();
+                new WideCase(cluster, load -> new Measurement(cluster, options.seconds, recorder(cluster, pair, load)))
+                        .run(options.warmUpSeconds);
+                closeClusters();
+            }
+            Collections.reverse(order);
+        }
+    }
+
     private void closeClusters() {
         clusters.forEach(Cluster::close);
         clusters.clear();
@@ -108,8 +134,8 @@ public final class Benchmark {
 
     private void start(Target target, int nodes, int pair) throws Exception {
         Path folder = Files.createTempDirectory(WORK, "cluster");
-        Cluster cluster = target.isFloor() ? new FloorCluster(target, nodes, folder)
-                : new BrokerCluster(target, nodes, folder);
+        Cluster cluster = target.isFloor() ? new FloorCluster(target, nodes, options.partitions, folder)
+                : new BrokerCluster(target, nodes, options.partitions, folder);
         clusters.add(cluster);
         ObjDoubleConsumer<Measure> recorder = recorder(cluster, pair, Figures.START);
         recorder.accept(Measure.FIRST_RECORD, cluster.start() / 1e9);

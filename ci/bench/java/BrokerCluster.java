@@ -43,28 +43,25 @@ final class BrokerCluster extends Cluster {
             "offsets.topic.num.partitions=5", "transaction.state.log.num.partitions=5");
 
     private final int[] tlsPorts = freePorts(nodes);
+    private final List<List<String>> commands = new ArrayList<>();
     private Admin admin;
     private int topics;
 
-    BrokerCluster(Target target, int nodes, Path folder) {
-        super(target, nodes, folder);
+    BrokerCluster(Target target, int nodes, int partitions, Path folder) {
+        super(target, nodes, partitions, folder);
     }
 
     @Override
     long start() throws Exception {
-        List<List<String>> commands = new ArrayList<>();
         for (int node = 0; node < nodes; node++) {
             String config = Files.write(folderOf(node).resolve("server.properties"), settingsOf(node)).toString();
             commands.add(target.kind() == Target.Kind.KAFKA ? formatKafka(config) : formatSeedlog(config));
         }
         long elapsedNanos;
-        // The producer exists before the nodes do, and retries every 10 ms.
-        try (var producer = producer(Map.of("linger.ms", 0, "reconnect.backoff.ms", 10, "reconnect.backoff.max.ms", 10,
-                "retry.backoff.ms", 10, "retry.backoff.max.ms", 10, "max.block.ms", 300_000))) {
+        // The producer exists before the nodes do.
+        try (var producer = eagerProducer()) {
             long startNanos = System.nanoTime();
-            for (int node = 0; node < nodes; node++) {
-                startNode(node, commands.get(node));
-            }
+            startNodes();
             producer.send(new ProducerRecord<>("first", new byte[100])).get();
             elapsedNanos = System.nanoTime() - startNanos;
         }
@@ -75,6 +72,13 @@ final class BrokerCluster extends Cluster {
             allowEverything();
         }
         return elapsedNanos;
+    }
+
+    /** Starts the processes of formatted nodes. */
+    void startNodes() throws IOException {
+        for (int node = 0; node < nodes; node++) {
+            startNode(node, commands.get(node));
+        }
     }
 
     private List<String> settingsOf(int node) throws Exception {
@@ -127,9 +131,13 @@ final class BrokerCluster extends Cluster {
 
     @Override
     String createTopic() throws Exception {
+        return createTopic(partitions);
+    }
+
+    String createTopic(int partitionCount) throws Exception {
         String topic = "load-%04d".formatted(++topics % 10_000);
         Map<Integer, List<Integer>> replicas = new HashMap<>();
-        for (int partition = 0; partition < PARTITIONS; partition++) {
+        for (int partition = 0; partition < partitionCount; partition++) {
             replicas.put(partition,
                     IntStream.range(partition, partition + nodes).mapToObj(node -> node % nodes + 1).toList());
         }
@@ -159,6 +167,13 @@ final class BrokerCluster extends Cluster {
     /** Kafka's producer, with its defaults except for these settings. */
     KafkaProducer<byte[], byte[]> producer(Map<String, Object> settings) throws Exception {
         return new KafkaProducer<>(withConnection(settings), new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    /** A producer that sends at once, and retries every 10 ms for five minutes. */
+    KafkaProducer<byte[], byte[]> eagerProducer() throws Exception {
+        return producer(Map.of("linger.ms", 0, "reconnect.backoff.ms", 10, "reconnect.backoff.max.ms", 10,
+                "retry.backoff.ms", 10, "retry.backoff.max.ms", 10, "max.block.ms", 300_000, "delivery.timeout.ms",
+                300_000));
     }
 
     /** Kafka's consumer, with its defaults except for these settings. It commits no offsets by itself. */

@@ -37,7 +37,7 @@ final class ClientLoads {
         Callback callback = (metadata, error) -> failure.compareAndSet(null, error);
         try (var producer = measurement.brokers().producer(Map.of("batch.size", batches.batchBytes(),
                 "compression.type", compressed ? "lz4" : "none"))) {
-            for (int partition = 0; partition < Cluster.PARTITIONS; partition++) {
+            for (int partition = 0; partition < measurement.cluster.partitions; partition++) {
                 producer.send(new ProducerRecord<>(topic, partition, null, values.get(0))).get();
             }
             measurement.begin();
@@ -59,8 +59,8 @@ final class ClientLoads {
         try (var generator = new LoadGenerator(measurement.cluster, topic, batches)) {
             generator.saturate(measurement.durationNanos / 2, measurement.maxBytes());
         }
-        List<TopicPartition> partitions =
-                IntStream.range(0, Cluster.PARTITIONS).mapToObj(index -> new TopicPartition(topic, index)).toList();
+        List<TopicPartition> partitions = IntStream.range(0, measurement.cluster.partitions)
+                .mapToObj(index -> new TopicPartition(topic, index)).toList();
         try (var consumer = measurement.brokers().consumer(Map.of())) {
             consumer.assign(partitions);
             long stored = consumer.endOffsets(partitions).values().stream().mapToLong(Long::longValue).sum();

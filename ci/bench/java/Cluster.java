@@ -14,23 +14,23 @@ import java.util.stream.IntStream;
 /** The nodes of a target, each a process on this machine. Every partition has a replica on every node. */
 abstract class Cluster {
 
-    /** The partitions of each topic. */
-    static final int PARTITIONS = 6;
-
     /** Outgoing connections take their ports from a higher range. */
     private static int nextPort = 20_000 + new Random().nextInt(9_000);
 
     final Target target;
     final int nodes;
+    /** The partitions of each topic. */
+    final int partitions;
     final NodeProcesses processes = new NodeProcesses();
     /** The ports of each node: for clients, and for the other nodes. */
     final int[] clientPorts;
     final int[] peerPorts;
     private final Path folder;
 
-    Cluster(Target target, int nodes, Path folder) {
+    Cluster(Target target, int nodes, int partitions, Path folder) {
         this.target = target;
         this.nodes = nodes;
+        this.partitions = partitions;
         this.folder = folder;
         this.clientPorts = freePorts(nodes);
         this.peerPorts = freePorts(nodes);

@@ -23,7 +23,7 @@ final class Conditions {
                         System.getProperty("bench.commit"), LocalDate.now(),
                         Files.readString(Path.of("/proc/loadavg")).split(" ")[0]),
                 "%d partitions, a replica on every node, acks=all, page cache only. The load generator is %d producers."
-                        .formatted(Cluster.PARTITIONS, LoadGenerator.PRODUCERS),
+                        .formatted(options.partitions, LoadGenerator.PRODUCERS),
                 "The systems are warmed up and take turns, one running at a time. Pairs: %d; a load lasts at most %s s."
                         .formatted(options.pairs, Double.toString(options.seconds).replaceAll("\\.0$", "")),
                 "The floor is the cheapest program that we know which receives, checks and appends the same bytes.");

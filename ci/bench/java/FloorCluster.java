@@ -11,8 +11,8 @@ final class FloorCluster extends Cluster {
 
     static final String TOPIC = "load-0000";
 
-    FloorCluster(Target target, int nodes, Path folder) {
-        super(target, nodes, folder);
+    FloorCluster(Target target, int nodes, int partitions, Path folder) {
+        super(target, nodes, partitions, folder);
     }
 
     @Override

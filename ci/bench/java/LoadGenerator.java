@@ -4,7 +4,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -40,8 +43,11 @@ final class LoadGenerator implements AutoCloseable {
         batchBytes = batch.remaining();
         recordsInBatch = batch.getInt(ProduceFrames.BATCH_RECORD_COUNT_AT);
         valueBytesInBatch = recordsInBatch * batches.recordBytes();
-        for (int i = 0; i < PRODUCERS; i++) {
-            int partition = i % Cluster.PARTITIONS;
+        // A node deals both connections and partitions to its shards in turn. The same order would pair them.
+        List<Integer> order = new ArrayList<>(IntStream.range(0, PRODUCERS).boxed().toList());
+        Collections.shuffle(order, new Random(1));
+        for (int i : order) {
+            int partition = i % cluster.partitions;
             batch.putLong(ProduceFrames.BATCH_PRODUCER_ID_AT, i);
             producers.add(new Producer(Floor.connect(cluster.leaderOf(partition)),
                     ProduceFrames.request(topic, partition, batch)));

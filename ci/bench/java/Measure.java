@@ -2,6 +2,10 @@
 enum Measure {
     THROUGHPUT("throughput", "MB/s"),
     CPU("CPU time of all nodes", "s/GB"),
+    CORES("CPU time without the JIT compilers", "cores"),
+    BUSIEST_THREAD("busiest thread's share of that time", "%"),
+    DURATION("time", "s"),
+    LONGEST_WAIT("longest wait of another producer", "ms"),
     SUSTAINED_RATE("highest rate with p99 under 10 ms", "MB/s"),
     FIRST_RECORD("time to first acknowledged record", "s"),
     MEMORY("resident memory of all nodes", "MB"),

@@ -14,7 +14,7 @@ final class Measurement {
     final long durationNanos;
     private final ObjDoubleConsumer<Measure> figures;
     private long startNanos;
-    private double startCpuSeconds;
+    private NodeProcesses.CpuTime start;
 
     Measurement(Cluster cluster, double seconds, ObjDoubleConsumer<Measure> figures) {
         this.cluster = cluster;
@@ -34,7 +34,7 @@ final class Measurement {
 
     /** Starts the stopwatch, after the case has prepared its topic and its clients. */
     void begin() throws IOException {
-        startCpuSeconds = cluster.processes.cpuSeconds();
+        start = cluster.processes.cpuTime();
         startNanos = System.nanoTime();
     }
 
@@ -47,7 +47,7 @@ final class Measurement {
     }
 
     double cpuSeconds() throws IOException {
-        return cluster.processes.cpuSeconds() - startCpuSeconds;
+        return cluster.processes.cpuSeconds() - start.seconds();
     }
 
     void record(Measure measure, double value) {
@@ -58,6 +58,20 @@ final class Measurement {
     void recordTransfer(long bytes) throws IOException {
         record(Measure.THROUGHPUT, bytes / 1e6 / elapsedSeconds());
         recordCpu(bytes);
+        recordBusiestThread();
+    }
+
+    /** Records the cores that a load of a fixed rate has needed since {@link #begin()}. */
+    void recordCores() throws IOException {
+        record(Measure.CORES, cluster.processes.cpuTime().workersSince(start).getSum() / elapsedSeconds());
+        recordBusiestThread();
+    }
+
+    private void recordBusiestThread() throws IOException {
+        var workers = cluster.processes.cpuTime().workersSince(start);
+        if (cluster.nodes == 1 && workers.getSum() > 0) {
+            record(Measure.BUSIEST_THREAD, 100 * workers.getMax() / workers.getSum());
+        }
     }
 
     void recordCpu(long bytes) throws IOException {

@@ -3,6 +3,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,18 @@ final class NodeProcesses {
     private static final double TICKS_PER_SECOND = 100;
 
     private final List<Process> processes = new CopyOnWriteArrayList<>();
-    /** The CPU time of each compiler thread. The JVM ends idle ones, and their time must still count. */
+    /** The CPU time of each thread. The JVM ends idle compilers, and their time must still count. */
     private final Map<Path, Double> compilerSeconds = new HashMap<>();
+    private final Map<Path, Double> workerSeconds = new HashMap<>();
 
-    /** The CPU time until a moment, and the part of it that the JIT compilers have used. */
-    record CpuTime(double seconds, double compilerSeconds) {
+    /** The CPU time until a moment, and the parts of the JIT compilers and of each other thread. */
+    record CpuTime(double seconds, double compilerSeconds, Map<Path, Double> workerSeconds) {
+
+        DoubleSummaryStatistics workersSince(CpuTime before) {
+            return workerSeconds.entrySet().stream()
+                    .mapToDouble(each -> each.getValue() - before.workerSeconds.getOrDefault(each.getKey(), 0.0))
+                    .summaryStatistics();
+        }
         double compilerPercentSince(CpuTime before) {
             return 100 * (compilerSeconds - before.compilerSeconds)
                     / Math.max(seconds - before.seconds, 1 / TICKS_PER_SECOND);
@@ -66,18 +74,17 @@ final class NodeProcesses {
     CpuTime cpuTime() throws IOException {
         for (String pid : pids()) {
             try (Stream<Path> threads = Files.list(Path.of("/proc", pid, "task"))) {
-                threads.forEach(this::readIfCompiler);
+                threads.forEach(this::readThread);
             }
         }
-        return new CpuTime(cpuSeconds(), compilerSeconds.values().stream().mapToDouble(Double::doubleValue).sum());
+        return new CpuTime(cpuSeconds(), compilerSeconds.values().stream().mapToDouble(Double::doubleValue).sum(),
+                Map.copyOf(workerSeconds));
     }
 
-    private void readIfCompiler(Path thread) {
+    private void readThread(Path thread) {
         try {
             String stat = Files.readString(thread.resolve("stat"));
-            if (stat.contains(" CompilerThre")) {
-                compilerSeconds.put(thread, secondsOf(stat));
-            }
+            (stat.contains(" CompilerThre") ? compilerSeconds : workerSeconds).put(thread, secondsOf(stat));
         } catch (IOException e) {
             // The thread has ended since it was listed.
         }
@@ -105,5 +112,6 @@ final class NodeProcesses {
     void kill() {
         processes.forEach(Process::destroyForcibly);
         processes.forEach(process -> process.onExit().join());
+        processes.clear();
     }
 }

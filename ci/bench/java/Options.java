@@ -11,6 +11,10 @@ final class Options {
     List<Target> targets = targets("kafka seedlog floor");
     List<Integer> nodeCounts = List.of(1, 3);
     final List<Case> cases = new ArrayList<>();
+    /** Whether {@link WideCase} runs, after the other cases. */
+    boolean wide;
+    /** The partitions of each topic of the other cases. */
+    int partitions = 6;
     int pairs = 3;
     double seconds = 3;
     /** The limit of a cluster's warm-up, for each of its nodes. */
@@ -26,23 +30,29 @@ final class Options {
      * @throws IllegalArgumentException if they are invalid
      */
     Options(String[] arguments) {
+        List<Integer> shardCounts = new ArrayList<>();
         for (Iterator<String> rest = List.of(arguments).iterator(); rest.hasNext();) {
             String argument = rest.next();
             switch (argument) {
                 case "--targets" -> targets = targets(valueOf(argument, rest));
                 case "--nodes" -> nodeCounts = words(valueOf(argument, rest)).map(Options::nodeCount).toList();
+                case "--shards" -> words(valueOf(argument, rest)).map(word -> count(argument, word))
+                        .forEach(shardCounts::add);
+                case "--partitions" -> partitions = count(argument, valueOf(argument, rest));
                 case "--pairs" -> pairs = (int) Math.ceil(positive(argument, rest));
                 case "--seconds" -> seconds = positive(argument, rest);
                 case "--warm-up" -> warmUpSeconds = positive(argument, rest);
                 case "--profile" -> profiles = Path.of(valueOf(argument, rest)).toAbsolutePath();
                 case "--report" -> reportOnly = true;
                 case "--publish" -> publish = true;
+                case "wide" -> wide = true;
                 case "all" -> add(Case.ALL);
                 case "transactions" -> add(Case.TRANSACTIONS);
                 default -> add(List.of(argument));
             }
         }
-        if (cases.isEmpty()) {
+        targets = targets.stream().flatMap(target -> target.withShards(shardCounts)).toList();
+        if (cases.isEmpty() && !wide) {
             add(Case.DEFAULT);
         }
     }
@@ -62,6 +72,13 @@ final class Options {
     private static int nodeCount(String word) {
         if (!word.equals("1") && !word.equals("3")) {
             throw new IllegalArgumentException("--nodes takes 1, 3 or '1 3', not '" + word + "'");
+        }
+        return Integer.parseInt(word);
+    }
+
+    private static int count(String option, String word) {
+        if (!word.matches("[1-9]\\d?")) {
+            throw new IllegalArgumentException(option + " takes numbers from 1 to 99, not '" + word + "'");
         }
         return Integer.parseInt(word);
     }

@@ -1,6 +1,7 @@
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A system to measure.
@@ -44,6 +45,17 @@ record Target(String name, String label, Kind kind, Path launcher, List<String> 
         }
         return new Target(name, launcher.getParent().getParent().getFileName().toString(), Kind.SEEDLOG, launcher,
                 List.of());
+    }
+
+    /** This target with each number of shards. Without numbers, Seedlog has its default. */
+    Stream<Target> withShards(List<Integer> counts) {
+        return kind != Kind.SEEDLOG || counts.isEmpty() ? Stream.of(this) : counts.stream().distinct()
+                .map(count -> with(label + ", " + count + (count == 1 ? " shard" : " shards"),
+                        List.of("seedlog.shards=" + count)));
+    }
+
+    Target with(String newLabel, List<String> more) {
+        return new Target(name, newLabel, kind, launcher, Stream.concat(settings.stream(), more.stream()).toList());
     }
 
     boolean isFloor() {
