@@ -239,7 +239,7 @@ class ReplicasTest {
     }
 
     @Test
-    void renamesLogsOfDeletedTopicsToStray() {
+    void renamesLogsOfUnknownTopicsToStray() {
         fixture.withTopic(1);
         fixture.append(Acks.ALL, 3);
         fixture.replicas.endTurn();
@@ -251,7 +251,7 @@ class ReplicasTest {
         assertEquals(List.of(), last.world.directory.partitions());
         assertTrue(fixture.disk.list(LogWorld.PATH).stream().anyMatch(entry -> entry.name().endsWith("-stray")));
         last.withTopic(1);
-        assertEquals(0, last.leader().log().logEndOffset(), "a new topic of this name has an empty log");
+        assertNull(last.leader(), "the topic has returned with its id, so no empty log replaces its records");
     }
 
     @Test
