@@ -56,6 +56,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final IncompleteReplicas incomplete;
     private final ReplicaRoles roles;
     private final ReplicaLogOpener opener;
+    private final LogBacklog backlog;
     private ClusterImage cluster = ClusterImage.EMPTY;
     private StorageImage storage = StorageImage.EMPTY;
     private DamageListener repairs = DamageListener.NONE;
@@ -83,6 +84,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         this.roles = new ReplicaRoles(brokerId, directories, configs, replication, incomplete, context);
         this.opener = new ReplicaLogOpener(brokerId, this, roles, directories, configs, moves, incomplete,
                 replication.directories());
+        this.backlog = new LogBacklog(appender.budget(), directories, this::open);
     }
 
     /** Adds a listener for leadership changes. */
@@ -104,16 +106,19 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         opener.recovered(recovery.found());
     }
 
-    /** The replica of a partition by topic name. */
+    /** The replica of a partition by topic name; null also while its creation waits in the {@link LogBacklog}. */
     public @Nullable Replica find(String topic, int partition) {
-        ReplicaTopic found = byName.get(topic);
-        return found == null ? null : found.partition(partition);
+        return findIn(byName.get(topic), partition);
     }
 
-    /** The replica of a partition by topic id. */
+    /** The same by topic id. */
     public @Nullable Replica find(Uuid topicId, int partition) {
-        ReplicaTopic found = byId.get(topicId);
-        return found == null ? null : found.partition(partition);
+        return findIn(byId.get(topicId), partition);
+    }
+
+    private @Nullable Replica findIn(@Nullable ReplicaTopic topic, int partition) {
+        Replica replica = topic == null ? null : topic.partition(partition);
+        return replica == null || replica.log() != null || backlog.tryExpedite(replica) ? replica : null;
     }
 
     /** All replicas, in the order in which their topics were added. */
@@ -265,6 +270,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     /** Ends all leaderships and stops all fetchers. Waiting requests get an error; queued appends are still written. */
     public void stop() {
         stopped = true;
+        backlog.stop();
         moves.stop();
         replication.following().stop();
         replication.proposals().stop();
@@ -389,8 +395,14 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId),
                 partition.assignment().adding().containsInt(brokerId));
         if (replica.log() == null) {
-            opener.open(replica, replica.metadata());
+            backlog.open(replica);
+        } else {
+            roles.update(replica);
         }
+    }
+
+    private void open(Replica replica) {
+        opener.open(replica, replica.metadata());
         if (replica.log() != null) {
             roles.update(replica);
         }
@@ -431,6 +443,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private void delete(Replica replica, ErrorCode why) {
         roles.end(replica, why);
         PartitionLog log = replica.log();
+        backlog.cancel(replica);
         moves.cancel(replica);
         replication.directories().stopLogEnd(replica.id());
         moved.remove(replica);
@@ -445,6 +458,10 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         tiers.onDeleted(log);
         replication.following().unfollow(log);
         directories.removed(log);
-        directories.delete(log, withTopic);
+        if (withTopic && !stopped) {
+            backlog.deleteWithTopic(log);
+        } else {
+            directories.delete(log, withTopic);
+        }
     }
 }

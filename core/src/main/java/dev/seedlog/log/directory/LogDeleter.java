@@ -5,11 +5,13 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskException;
+import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.log.segment.LogContext;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -26,6 +28,9 @@ public final class LogDeleter {
     private final LogContext context;
     private final BooleanSupplier open;
     private final Consumer<TopicPartition> forget;
+    /** The removals of directories whose new names are durable. Each turn does one, because thousands may be due. */
+    private final ArrayDeque<Runnable> removals = new ArrayDeque<>();
+    private final Timer nextRemoval;
 
     /**
      * Creates it for the logs of a context.
@@ -37,6 +42,7 @@ public final class LogDeleter {
         this.context = context;
         this.open = open;
         this.forget = forget;
+        this.nextRemoval = context.timers().create("log directory removal", this::removeNext);
     }
 
     /**
@@ -90,8 +96,16 @@ public final class LogDeleter {
                     if (failure != null) {
                         throw failure;
                     }
-                    deleteNow(context.disk(), directory, withTopic);
+                    removals.add(() -> whileOpen(directory, () -> deleteNow(context.disk(), directory, withTopic)));
+                    nextRemoval.startIn(0);
                 })));
+    }
+
+    private void removeNext() {
+        removals.remove().run();
+        if (!removals.isEmpty()) {
+            nextRemoval.startIn(0);
+        }
     }
 
     private void whileOpen(String directory, Runnable step) {

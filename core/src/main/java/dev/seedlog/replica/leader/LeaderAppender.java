@@ -56,6 +56,11 @@ public final class LeaderAppender {
         this.builder = new BatchBuilder(codecs);
     }
 
+    /** The limit of the shard's work in a turn. */
+    public TurnBudget budget() {
+        return budget;
+    }
+
     /** The metrics of the shard's topics, in which appends are counted. */
     public BrokerTopicMetrics topicMetrics() {
         return topicMetrics;

@@ -398,6 +398,8 @@ class LogDirectoryTest {
         world.turn();
         assertTrue(hasDeleted(), "a power cut could still undo the rename, with half of the log");
         world.turn();
+        world.nowMs++;
+        world.turn();
         assertFalse(hasDeleted());
     }
 

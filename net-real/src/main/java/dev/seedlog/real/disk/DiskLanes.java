@@ -16,10 +16,12 @@ public final class DiskLanes {
 
     private final ThreadPoolExecutor[] flushes;
     private final ThreadPoolExecutor[] prefetches;
+    private final ThreadPoolExecutor closer;
     private int nextLane;
 
     /** Creates {@code count} threads of each kind. */
     public DiskLanes(String nodeName, int count) {
+        closer = HelperThreads.single(nodeName + "-unlink");
         flushes = new ThreadPoolExecutor[count];
         prefetches = new ThreadPoolExecutor[count];
         for (int i = 0; i < count; i++) {
@@ -47,10 +49,15 @@ public final class DiskLanes {
         prefetches[lane].execute(work);
     }
 
+    Unlinks unlinks() {
+        return new Unlinks(closer);
+    }
+
     /** Waits for the pending tasks, up to the timeout. */
     public void stop(long timeoutMs) {
         List<ThreadPoolExecutor> lanes = new ArrayList<>(List.of(flushes));
         lanes.addAll(List.of(prefetches));
+        lanes.add(closer);
         lanes.forEach(ThreadPoolExecutor::shutdown);
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try {

@@ -124,7 +124,7 @@ public final class RealDisk implements Disk {
     @Override
     public void delete(String path) {
         try {
-            Files.delete(pathOf(path));
+            lanes.unlinks().delete(pathOf(path));
         } catch (IOException e) {
             throw DiskErrors.of(path, "deleting", e);
         }

@@ -1,0 +1,98 @@
+package dev.seedlog.specs.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.client.admin.TopicCalls;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.specs.broker.DataPath;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A node creates and deletes the logs of a large topic over many turns. Each turn has room for one. */
+class LargeTopicTest {
+    private static final int PARTITIONS = 150;
+
+    @AutoClose
+    private final SimulatedCluster cluster = ClusterDriver.simulated(1).brokers(1)
+            .config("seedlog.turn.max.work", "100000").config("log.segment.delete.delay.ms", "100").start();
+    private final SimulatedNode node = cluster.node(1);
+
+    @BeforeEach
+    void slowDown() {
+        cluster.world().faults().force("turn.slow", 1_000);
+    }
+
+    @Test
+    void theLastPartitionAcceptsRecordsBeforeTheOthersExist() {
+        create();
+
+        assertEquals(0, produceToLast());
+        assertTrue(logs() < PARTITIONS / 2, "logs: " + logs());
+        awaitLogs(PARTITIONS);
+    }
+
+    @Test
+    void aNewTopicOfTheSameNameOvertakesNoDeletion() {
+        fillAndDelete();
+        create();
+
+        assertEquals(0, produceToLast());
+        cluster.runFor(Duration.ofSeconds(5));
+        assertEquals(1, produceToLast());
+        assertEquals(PARTITIONS, directories().size());
+    }
+
+    @Test
+    void aDeletionSurvivesAKill() {
+        fillAndDelete();
+
+        node.kill().start();
+
+        cluster.awaitUntil("no directory is left", () -> directories().isEmpty());
+    }
+
+    @Test
+    void aCreationSurvivesAKill() {
+        create();
+
+        node.kill().start();
+
+        awaitLogs(PARTITIONS);
+    }
+
+    private void create() {
+        assertTrue(cluster.call(TopicCalls.create("large", PARTITIONS, (short) 1, Map.of())).isOk());
+    }
+
+    private void fillAndDelete() {
+        create();
+        awaitLogs(PARTITIONS);
+        produceToLast();
+        assertTrue(cluster.call(TopicCalls.delete("large")).isOk());
+        assertTrue(logs() > PARTITIONS / 2, "logs: " + logs());
+    }
+
+    private long produceToLast() {
+        return DataPath.produce(node.connect(), "large", PARTITIONS - 1, DataPath.batch(1)).baseOffset();
+    }
+
+    private void awaitLogs(int count) {
+        cluster.awaitUntil("all logs exist", () -> logs() == count);
+    }
+
+    private long logs() {
+        return directories().stream().filter(name -> LogFileNames.partitionOf(name) != null).count();
+    }
+
+    private List<String> directories() {
+        return node.disk().names("/data", true).stream().filter(name -> name.startsWith("large-")).toList();
+    }
+}
