@@ -3,6 +3,7 @@ package dev.seedlog.record;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ final class RecordInput {
     private static final int VARINT_MASK = 0x7F;
     private static final int VARINT_LAST_SHIFT = 28;
     private static final int VARLONG_LAST_SHIFT = 63;
+    private static final int NOT_SHORT = Integer.MIN_VALUE;
 
     private final Codecs codecs;
     private final int limitBytes;
@@ -100,6 +102,30 @@ final class RecordInput {
 
     /** Reads a zigzag varint of at most 5 bytes. */
     int readVarint() {
+        int value = tryReadShort();
+        return value != NOT_SHORT ? value : readVarintBytewise();
+    }
+
+    /** Reads a varint of one or two bytes, as nearly all of a small record are, without a loop. */
+    private int tryReadShort() {
+        int at = position;
+        if (end - at < Short.BYTES) {
+            return NOT_SHORT;
+        }
+        int pair = current.getShort(at, ByteOrder.LITTLE_ENDIAN);
+        int zigzag = pair & VARINT_MASK;
+        if ((byte) pair >= 0) {
+            position = at + 1;
+        } else if (pair >= 0) {
+            position = at + 2;
+            zigzag |= pair >> Byte.SIZE << VARINT_BITS;
+        } else {
+            return NOT_SHORT;
+        }
+        return (zigzag >>> 1) ^ -(zigzag & 1);
+    }
+
+    private int readVarintBytewise() {
         int value = 0;
         for (int shift = 0; shift <= VARINT_LAST_SHIFT; shift += VARINT_BITS) {
             byte next = readByte();
@@ -113,6 +139,11 @@ final class RecordInput {
 
     /** Reads a zigzag varint of at most 10 bytes. */
     long readVarlong() {
+        int value = tryReadShort();
+        return value != NOT_SHORT ? value : readVarlongBytewise();
+    }
+
+    private long readVarlongBytewise() {
         long value = 0;
         for (int shift = 0; shift <= VARLONG_LAST_SHIFT; shift += VARINT_BITS) {
             byte next = readByte();

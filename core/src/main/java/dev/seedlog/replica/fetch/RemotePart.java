@@ -42,8 +42,8 @@ final class RemotePart {
 
     /** Lets the shard read for a new fetch. {@code onResult} is called in a later turn, for each result. */
     RemoteFetch fetch(FetchReader reader, FetchLimits limits, Runnable onResult) {
-        boolean isDue = reader.isFollower() && session.lastFetchNanos() - sentNanos
-                >= Nanos.ofMillis(limits.maxWaitMs()) / FOLLOWER_SILENCE_PART;
+        boolean isDue = reader.isFollower()
+                && session.lastFetchNanos() - sentNanos >= Nanos.ofMillis(limits.maxWaitMs()) / FOLLOWER_SILENCE_PART;
         if (last != null && changed.isEmpty() && forgotten.isEmpty() && !isDue && last.tryResume(limits, onResult)) {
             return last;
         }
