@@ -5,10 +5,11 @@
 # or reordered. Its group commits half-way, and continues at this position after another kill. At last it copies records
 # exactly once, in transactions, through a kill.
 #
-#   ci/clients.sh                 all clients except those of ci/failover.sh and --groups, Debezium, Flink and tiering
+#   ci/clients.sh                 all clients except those of ci/failover.sh, --groups and ON_REQUEST below
 #   ci/clients.sh --groups        consumer groups (KIP-848) and streams groups (KIP-1071), through kills of members
 #                                 and coordinators; librdkafka comes from conda-forge, so this needs micromamba
 #   ci/clients.sh kcat kafkajs    only these clients; each can have one of the suffixes below
+#   SIZE_MB=300                   shortens size-on-3-nodes, the check at size, which writes 3 GB by default
 #   SEEDLOG_CI_TARGET=kafka       uses Apache Kafka: a client that fails there, too, shows no bug of Seedlog
 #
 # With the suffix -on-N-shards, the node has N shards. With -on-3-nodes, there is a cluster, and the active controller
@@ -38,8 +39,8 @@ ON_CLUSTER=(kafka-clients-4-on-3-nodes kcat-on-3-nodes librdkafka-2-on-3-nodes-a
 # These test consumer groups (KIP-848) and streams groups (KIP-1071).
 OF_GROUPS=(consumer-group-on-3-nodes consumer-group-librdkafka-on-3-nodes consumer-group-pipeline-on-3-nodes
     consumer-group-migration-on-3-nodes streams-group-on-3-nodes kafka-group-tools)
-# These run only by name, because they download a lot.
-ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes tiering-on-3-nodes)
+# These run only by name, because they download or write a lot.
+ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes tiering-on-3-nodes size-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
 LIBRDKAFKA_PACKAGE=1.11.1
 CONDA_CONFLUENT_KAFKA=2.14.0
@@ -313,6 +314,22 @@ run_tiering() {
     compile kafka-clients-4 tiering
     CLIENT_CLASSPATH=$class_path run_tools ../tiering/scenario.sh
     node=$node/restored
+}
+
+# The internal topics get their default size. With the cluster's id, a node formats an empty disk by itself.
+before_size() {
+    export KAFKA_HEAP_OPTS=-Xmx256m
+    CLUSTER_ID=at-size
+    CLUSTER_SETTINGS=(seedlog.shards=4 "seedlog.remote.storage.url=$node/bucket" "seedlog.cluster.id=$CLUSTER_ID"
+        {offsets.topic,transaction.state.log}.num.partitions=50)
+}
+
+run_size() {
+    local class_path
+    compile kafka-clients-4 size
+    "$java" -XX:+UseSerialGC -Xmx1500m -Dorg.slf4j.simpleLogger.{defaultLogLevel=warn,showDateTime=true} \
+        "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" SizeClient "$bootstrap" "$node" "${SIZE_MB:-3072}"
+    if grep -m 5 ' ERROR ' "$node"/node-*/err; then fail "nodes have logged errors"; fi
 }
 
 run_kafka-verifiable() { run_tools verifiable.sh; }

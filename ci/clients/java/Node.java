@@ -69,6 +69,12 @@ record Node(String bootstrap, String folder) {
         Check.equal(0, beginKill(id).waitFor(), "status of a restart of node " + id);
     }
 
+    /** Kills this node of the cluster, and starts it with an empty data directory. */
+    void loseDisk(int id) throws IOException, InterruptedException {
+        var restart = new ProcessBuilder("ci/lib/restart-node", folder, "lose-disk", String.valueOf(id));
+        Check.equal(0, restart.inheritIO().start().waitFor(), "status of a start of node " + id + " without its data");
+    }
+
     /** Starts a client's process, whose output is appended to a file of the folder. It is killed when this JVM ends. */
     Process start(String file, List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true)
