@@ -67,6 +67,14 @@ class NodeBeansTest {
     }
 
     @Test
+    void aQueryAboutTheJvmCreatesNoBeans() throws JMException {
+        MBeanServer server = server();
+        server.isRegistered(new ObjectName("java.lang:type=Memory"));
+        NodeBeans.show(null);
+        assertEquals(Set.of(), names(server));
+    }
+
+    @Test
     void aServerWithoutANodeHasNoSuchBeans() throws JMException {
         MBeanServer server = server();
         NodeBeans.show(null);

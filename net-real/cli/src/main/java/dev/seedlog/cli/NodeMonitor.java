@@ -45,6 +45,7 @@ final class NodeMonitor {
             }
         };
         MetricsMBeanServerBuilder.show(monitored);
+        MetricsMBeanServerBuilder.prepareForAttach();
         // The server listens on seedlog.metrics.host, and only if seedlog.metrics.port is set.
         return config.isSet(BrokerConfigKeys.SEEDLOG_METRICS_PORT)
                 ? MonitorServer.start(config.getRequiredString(BrokerConfigKeys.SEEDLOG_METRICS_HOST),
