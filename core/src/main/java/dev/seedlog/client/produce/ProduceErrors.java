@@ -31,6 +31,6 @@ final class ProduceErrors {
                 ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT, ErrorCode.UNSUPPORTED_VERSION,
                 ErrorCode.TOPIC_AUTHORIZATION_FAILED, ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                 ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, ErrorCode.INVALID_PRODUCER_EPOCH,
-                ErrorCode.UNKNOWN_PRODUCER_ID);
+                ErrorCode.UNKNOWN_PRODUCER_ID, ErrorCode.CONCURRENT_TRANSACTIONS);
     }
 }

@@ -78,7 +78,7 @@ public final class TransactionVerifier {
         isEnabled = config.getBoolean(BrokerConfigKeys.TRANSACTION_PARTITION_VERIFICATION_ENABLE);
     }
 
-    /** Verifies the partitions of a transaction. Retriable errors become NOT_ENOUGH_REPLICAS. */
+    /** Verifies the partitions of a transaction. Most retriable errors become NOT_ENOUGH_REPLICAS. */
     public void verify(String transactionalId, TransactionProtocol protocol, List<Question> questions) {
         // transaction.partition.verification.enable concerns only clients that add partitions themselves.
         if (isEnabled || protocol == TransactionProtocol.IMPLICIT) {
@@ -209,8 +209,7 @@ public final class TransactionVerifier {
             if (error != ErrorCode.NONE) {
                 failures.mark();
             }
-            boolean isRetriable = isRetriable(error);
-            question.verification.decide(isRetriable ? ErrorCode.NOT_ENOUGH_REPLICAS : known(error), isRetriable);
+            question.verification.decide(known(error), isRetriable(error));
         }
 
         /** The error that the client understands. */
@@ -220,7 +219,9 @@ public final class TransactionVerifier {
                 case CLUSTER_AUTHORIZATION_FAILED -> ErrorCode.INVALID_TXN_STATE;
                 case TRANSACTION_ABORTABLE ->
                         protocol == TransactionProtocol.VERIFIED ? ErrorCode.INVALID_TXN_STATE : error;
-                default -> error;
+                case CONCURRENT_TRANSACTIONS ->
+                        protocol == TransactionProtocol.IMPLICIT ? error : ErrorCode.NOT_ENOUGH_REPLICAS;
+                default -> isRetriable(error) ? ErrorCode.NOT_ENOUGH_REPLICAS : error;
             };
         }
     }

@@ -76,7 +76,7 @@ class TransactionVerifierTest {
         }
         assertEquals(List.of(), decided);
         coordinator.respond(ErrorCode.CONCURRENT_TRANSACTIONS);
-        assertEquals(List.of(ErrorCode.NOT_ENOUGH_REPLICAS), decided, "the client tries again");
+        assertEquals(List.of(ErrorCode.CONCURRENT_TRANSACTIONS), decided, "the client tries again");
         topic.passMillis(20);
         assertEquals(6, coordinator.asked.size());
     }
@@ -91,6 +91,13 @@ class TransactionVerifierTest {
         coordinator.respond(ErrorCode.PRODUCER_FENCED);
         assertEquals(List.of(ErrorCode.INVALID_TXN_STATE, ErrorCode.TRANSACTION_ABORTABLE,
                 ErrorCode.TRANSACTION_ABORTABLE, ErrorCode.INVALID_PRODUCER_EPOCH), decided);
+    }
+
+    @Test
+    void anOlderClientGetsAnErrorThatItRetriesWhileTheLastTransactionCompletes() {
+        verify(TransactionProtocol.VERIFIED_ABORTABLE, 0);
+        coordinator.respond(ErrorCode.CONCURRENT_TRANSACTIONS);
+        assertEquals(List.of(ErrorCode.NOT_ENOUGH_REPLICAS), decided);
     }
 
     @Test
