@@ -36,7 +36,8 @@ final class AcknowledgedRecords {
 
     /** Checks that a group has read these records and no others. Compaction may remove all but the last of a key. */
     void checkRead(String group, Set<StoredRecord> read) {
-        Check.equal(List.of(), records.stream().filter(record -> !read.contains(record) && !isReplaced(record)).toList(),
+        Check.equal(List.of(),
+                records.stream().filter(record -> !read.contains(record) && !isReplaced(record)).toList(),
                 "acknowledged records that " + group + " has not read");
         Check.equal(List.of(), read.stream().filter(record -> !records.contains(record)).toList(),
                 "aborted, duplicated or changed records that " + group + " has read");

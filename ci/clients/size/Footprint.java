@@ -14,15 +14,17 @@ import javax.management.remote.JMXServiceURL;
 /**
  * The memory and descriptors of a node's process, after full collections.
  *
- * @param logFiles the existing files of logs that are open; a node keeps them open up to its limit
+ * @param logFiles the existing files of logs that are open
  * @param otherDescriptors sockets, objects, deleted files, second descriptors of a file, and all others
  */
 record Footprint(long heapMb, long directMb, long logFiles, long otherDescriptors) {
 
-    /** The cached indexes of uploaded segments, and the state of further segments, producers and groups. */
+    /** The state of further segments, producers and groups, and the blocks of codecs. */
     private static final int HEAP_GROWTH_MB = 16;
-    /** The cache of uploaded records and the pools of free buffers stay filled: 10/64 of the heap. */
+    /** The pools of free buffers stay filled: on each shard 4 MB to receive and 4 MB to send. */
     private static final int DIRECT_GROWTH_MB = 40;
+    /** Unflushed files stay open, and each active segment may have got an index of aborted transactions. */
+    private static final int LOG_FILE_GROWTH = 1_000;
     /** Shards connect to other nodes when they first need to. */
     private static final int DESCRIPTOR_GROWTH = 40;
 
@@ -41,7 +43,8 @@ record Footprint(long heapMb, long directMb, long logFiles, long otherDescriptor
             long heapBytes = memory.getHeapMemoryUsage().getUsed();
             List<Path> open = descriptorsOf(pid);
             Path data = nodeFolder.resolve("data").toRealPath();
-            long logFiles = open.stream().distinct().filter(file -> file.startsWith(data) && Files.exists(file)).count();
+            long logFiles =
+                    open.stream().distinct().filter(file -> file.startsWith(data) && Files.exists(file)).count();
             return new Footprint(heapBytes >> 20, direct.getMemoryUsed() >> 20, logFiles, open.size() - logFiles);
         } finally {
             jvm.detach();
@@ -50,6 +53,7 @@ record Footprint(long heapMb, long directMb, long logFiles, long otherDescriptor
 
     boolean exceeds(Footprint level) {
         return heapMb > level.heapMb + HEAP_GROWTH_MB || directMb > level.directMb + DIRECT_GROWTH_MB
+                || logFiles > level.logFiles + LOG_FILE_GROWTH
                 || otherDescriptors > level.otherDescriptors + DESCRIPTOR_GROWTH;
     }
 

@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicPartition;
 enum SizeTopic {
     PLAIN(400, Map.of()),
     COMPACTED(300, Map.of("cleanup.policy", "compact", "segment.ms", "20000")),
-    TIERED(300, Map.of("remote.storage.enable", "true", "local.retention.ms", "10000"));
+    TIERED(300, Map.of("remote.storage.enable", "true", "local.retention.ms", "10000", "segment.ms", "60000"));
 
     /** Room for the largest record and its batch. */
     static final String MAX_BATCH_BYTES = String.valueOf(5 << 20);
