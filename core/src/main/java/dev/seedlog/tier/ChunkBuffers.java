@@ -55,6 +55,11 @@ final class ChunkBuffers {
         return new UnsafeBuffer(new byte[bufferBytes]);
     }
 
+    /** Leaves the free buffers to the collector. */
+    void dropFree() {
+        free.clear();
+    }
+
     void release(BufferSlice chunk) {
         if (fits(chunk.lengthBytes())) {
             free.push((MutableDirectBuffer) chunk.buffer());

@@ -40,6 +40,8 @@ final class RemoteCache<T> {
     private static final long MAX_PINNED_NANOS = Nanos.ofSeconds(10);
     /** A waiting read is dropped if no reader has asked for it for so long. */
     private static final long ABANDONED_NANOS = Nanos.ofSeconds(5);
+    /** A cache without a reader for so long returns its memory. */
+    private static final long IDLE_NANOS = Nanos.ofSeconds(60);
     private static final int MAX_WAITING = 1_000;
     private static final int ENTRY_BYTES = 256;
     /** Each entry counts for at least this part of the limit, because some operations visit them all. */
@@ -52,7 +54,9 @@ final class RemoteCache<T> {
     private final BrokerQuota quota;
     private final Supplier<TierSettings> settings;
     private final Consumer<T> onEvicted;
+    private final Runnable onIdle;
     private final Timer timer;
+    private final Timer idle;
     /** The memory above the limit. */
     private final HeapLoan loan;
     /** The entries that are loaded or being loaded, the least recently used one first. */
@@ -106,7 +110,8 @@ final class RemoteCache<T> {
     }
 
     RemoteCache(ShardEnv env, long maxBytes, BrokerQuota quota, Supplier<TierSettings> settings,
-            Consumer<T> onEvicted) {
+            Consumer<T> onEvicted, Runnable onIdle) {
+        this.onIdle = onIdle;
         this.onEvicted = onEvicted;
         this.env = env;
         this.loan = new HeapLoan(env.shards());
@@ -114,6 +119,7 @@ final class RemoteCache<T> {
         this.quota = quota;
         this.settings = settings;
         this.timer = env.timers().create("remote reads", this::loadWaiting);
+        this.idle = env.timers().create("idle remote cache", this::clear);
     }
 
     /**
@@ -128,6 +134,7 @@ final class RemoteCache<T> {
             entries.put(source.key, entry);
             entry.askedNanos = now;
             entry.untilNanos = now + PINNED_NANOS;
+            idle.startIn(IDLE_NANOS);
             return entry.value;
         }
         entry = waiting.get(source.key);
@@ -191,8 +198,16 @@ final class RemoteCache<T> {
 
     /** Evicts entries that are not pinned, and returns whether another one may be read. */
     private boolean makeRoom(long sizeBytes) {
+        evictDownTo(maxBytes - sizeBytes);
+        long excessBytes = usedBytes + sizeBytes - maxBytes;
+        // The store has another copy while it reads.
+        return excessBytes <= 0 || entries.size() < MIN_ENTRIES
+                && loan.tryRaiseTo(excessBytes + sizeBytes, HeapLoan.Purpose.STORED_BATCH);
+    }
+
+    private void evictDownTo(long keptBytes) {
         Iterator<Entry<T>> oldest = entries.values().iterator();
-        while (usedBytes + sizeBytes > maxBytes && oldest.hasNext()) {
+        while (usedBytes > keptBytes && oldest.hasNext()) {
             Entry<T> entry = oldest.next();
             if (!isPinned(entry)) {
                 oldest.remove();
@@ -201,10 +216,11 @@ final class RemoteCache<T> {
             }
         }
         repay();
-        long excessBytes = usedBytes + sizeBytes - maxBytes;
-        // The store has another copy while it reads.
-        return excessBytes <= 0 || entries.size() < MIN_ENTRIES
-                && loan.tryRaiseTo(excessBytes + sizeBytes, HeapLoan.Purpose.STORED_BATCH);
+    }
+
+    private void clear() {
+        evictDownTo(0);
+        onIdle.run();
     }
 
     private void repay() {
@@ -250,6 +266,7 @@ final class RemoteCache<T> {
         entry.source.read.accept(StoreDone.of(value -> {
             entry.isLoading = false;
             entry.value = value;
+            idle.startIn(IDLE_NANOS);
             repay();
             entry.pinnedSinceNanos = env.clock().nanoTime();
             entry.untilNanos = entry.pinnedSinceNanos + PINNED_NANOS;
@@ -281,6 +298,7 @@ final class RemoteCache<T> {
 
     void stop() {
         timer.stop();
+        idle.stop();
         waiting.clear();
     }
 }

@@ -87,10 +87,10 @@ final class TierContext {
         this.uploads = new UploadSlots((int) Math.max(1,
                 Math.min(MAX_UPLOADS, env.shards().partOf(HeapShare.UPLOADS) / settings.partBytes(store))));
         long indexBytes = cacheBytes / CACHE_TO_INDEX_BYTES;
-        this.indexes = new RemoteCache<>(env, indexBytes, fetchQuota, () -> settings, index -> {});
+        this.indexes = new RemoteCache<>(env, indexBytes, fetchQuota, () -> settings, index -> {}, () -> {});
         this.chunkBuffers = new ChunkBuffers(settings.chunkBytes());
-        this.chunks =
-                new RemoteCache<>(env, cacheBytes - indexBytes, fetchQuota, () -> settings, chunkBuffers::release);
+        this.chunks = new RemoteCache<>(env, cacheBytes - indexBytes, fetchQuota, () -> settings,
+                chunkBuffers::release, chunkBuffers::dropFree);
         this.check = new StoreCheck(this);
     }
 

@@ -1,6 +1,5 @@
 package dev.seedlog.log.producer;
 
-import dev.seedlog.base.LateInit;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
@@ -22,40 +21,37 @@ public final class EndTransactionMarkerReader {
     private int coordinatorEpoch;
     private int at;
     private int end;
-    @LateInit
-    private DirectBuffer buffer;
 
     /** Reads the first record; false if it is not a valid transaction marker. */
     public boolean read(DirectBuffer records, int offset, int lengthBytes) {
-        buffer = records;
         at = offset;
         end = offset + lengthBytes;
-        varint();
+        varint(records);
         at++;
-        varint();
-        varint();
-        long keyBytes = varint();
+        varint(records);
+        varint(records);
+        long keyBytes = varint(records);
         if (keyBytes < KEY_BYTES || keyBytes > end - at) {
             return false;
         }
-        type = buffer.getShort(at + Short.BYTES, ByteOrder.BIG_ENDIAN);
+        type = records.getShort(at + Short.BYTES, ByteOrder.BIG_ENDIAN);
         at += (int) keyBytes;
-        long valueBytes = varint();
+        long valueBytes = varint(records);
         if (type != ABORT && type != COMMIT || valueBytes < VALUE_BYTES || valueBytes > end - at) {
             return false;
         }
-        coordinatorEpoch = buffer.getInt(at + Short.BYTES, ByteOrder.BIG_ENDIAN);
+        coordinatorEpoch = records.getInt(at + Short.BYTES, ByteOrder.BIG_ENDIAN);
         return true;
     }
 
     /** Reads a zigzag number; -1 at the end of the range. */
-    private long varint() {
+    private long varint(DirectBuffer records) {
         long value = 0;
         for (int i = 0; i < MAX_VARINT_BYTES; i++) {
             if (at >= end) {
                 return -1;
             }
-            byte next = buffer.getByte(at++);
+            byte next = records.getByte(at++);
             value |= (long) (next & 0x7F) << (7 * i);
             if (next >= 0) {
                 return (value >>> 1) ^ -(value & 1);

@@ -112,7 +112,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         return runningFlushes > 0 || open != null && open.isHeld();
     }
 
-    /** Whether all writes are flushed. */
+    @Override
     boolean isFlushed() {
         return changes == flushedChanges;
     }

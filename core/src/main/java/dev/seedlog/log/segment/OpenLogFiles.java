@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>One turn may use more files than can be flushed in time. At the hard limit, files in use are closed too: first
  * flushed ones, then those whose flush waits in the queue and will open them again.
  *
+ * <p>Below the limits, the hand advances with time and closes unused files that need no flush. So the descriptors and
+ * the memory of old segments' files return.
+ *
  * <p>A file stays open while a region or a running flush holds it. {@link FileLimits} keeps those below the hard limit.
  */
 final class OpenLogFiles {
@@ -22,10 +25,17 @@ final class OpenLogFiles {
     private static final int MAX_LOOKED_AT = 8;
     private static final int MAX_LOOKED_AT_FOR_FLUSHED = 64;
     private static final long SHORTAGE_NANOS = Nanos.ofMillis(60_000);
+    private static final long SWEEP_NANOS = Nanos.ofSeconds(1);
+    private static final int MAX_LOOKED_AT_IN_SWEEP = 64;
+    /** So few files are not worth closing. */
+    private static final int MAX_UNSWEPT_FILES = 128;
 
     /** A file that can be closed for a while. */
     abstract static class Entry {
         private int place;
+
+        /** Whether all writes are flushed. */
+        abstract boolean isFlushed();
 
         /**
          * Closes the file if it was not used since the last call and has nothing unflushed.
@@ -43,6 +53,7 @@ final class OpenLogFiles {
 
     private final HeldFiles held = new HeldFiles();
     private final Timer shortageEnd;
+    private final Timer sweep;
     private final List<Entry> open = new ArrayList<>();
     private FileLimits limits;
     private int hand;
@@ -50,6 +61,7 @@ final class OpenLogFiles {
     OpenLogFiles(FileLimits usual, Timers timers) {
         this.limits = usual;
         this.shortageEnd = timers.create("descriptor shortage", () -> limits = usual);
+        this.sweep = timers.create("unused files", this::closeUnused);
     }
 
     boolean canHoldFile() {
@@ -75,6 +87,18 @@ final class OpenLogFiles {
         open.add(file);
         closeAbove(limits.maxIdleFiles(), MAX_LOOKED_AT, file, Entry::closeIfIdle);
         closeInUseAbove(limits.maxOpenFiles() - held.countClosed(), file);
+        scheduleSweep();
+    }
+
+    private void scheduleSweep() {
+        if (open.size() > MAX_UNSWEPT_FILES && !sweep.armed()) {
+            sweep.startIn(SWEEP_NANOS);
+        }
+    }
+
+    private void closeUnused() {
+        closeAbove(MAX_UNSWEPT_FILES, MAX_LOOKED_AT_IN_SWEEP, null, file -> file.isFlushed() && file.closeIfIdle());
+        scheduleSweep();
     }
 
     private void closeInUseAbove(int limit, @Nullable Entry kept) {

@@ -113,6 +113,21 @@ class DescriptorsTest extends SingleNodeTest {
     }
 
     @Test
+    void unusedSegmentsReturnTheirDescriptorsBelowTheLimitToo() {
+        restartWith("seedlog.max.open.files", "10000");
+        createTopic("t", PARTITIONS, "segment.ms", "1");
+        for (int offset = 0; offset < 3; offset++) {
+            produceToAll(offset);
+            cluster.runFor(Duration.ofSeconds(30));
+        }
+        node.disk().descriptors().limit(5 * PARTITIONS);
+        createTopic("another", 1);
+        assertAllBeginAt(0, DataPath.fetch(client, fetchAll(0)));
+        assertEquals(0, node.disk().descriptors().rejectedOpens());
+        node.disk().descriptors().limit(10_000);
+    }
+
+    @Test
     void logsGiveWayWhenOthersUseUpTheDescriptorsOfTheProcess() {
         createTopic("t", PARTITIONS, "segment.ms", "1");
         produceToAll(0);

@@ -140,6 +140,20 @@ class FinishedWorkTest {
     }
 
     @Test
+    void norDoesTheCacheOfUploadedRecordsAMinuteAfterItsLastReader() {
+        try (var cluster = ClusterDriver.simulated(1).brokers(2).configs(LargeRecords.SETTINGS)
+                .config("seedlog.remote.storage.url", "s3://bucket/cluster").start()) {
+            LargeRecords records = new LargeRecords(cluster, VALUE_BYTES);
+            records.tier("tiered", records.batch(Compression.NONE));
+            records.read("tiered");
+            cluster.runFor(Duration.ofSeconds(50));
+            assertFalse(new RetainedMemory(cluster).buffersOf(VALUE_BYTES).isEmpty());
+            cluster.runFor(Duration.ofSeconds(10));
+            assertNoBuffer(cluster, VALUE_BYTES, "a minute without a reader");
+        }
+    }
+
+    @Test
     void norDoCoordinators() {
         try (var cluster =
                 simulated().brokers(1).config("offsets.topic.num.partitions", "1").topic("t", 1, 1).start()) {
