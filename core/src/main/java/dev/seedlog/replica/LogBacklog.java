@@ -50,10 +50,17 @@ final class LogBacklog implements TurnBudget.Task {
 
     /** Opens a replica if it waits and the turn has room. Returns false if it still waits. */
     boolean tryExpedite(Replica replica) {
-        if (!budget.isSpent() && creations.contains(replica)) {
-            openNow(replica);
+        if (!budget.isSpent()) {
+            expedite(replica);
         }
         return !creations.contains(replica);
+    }
+
+    /** Opens a replica if it waits, also in a turn without room. */
+    void expedite(Replica replica) {
+        if (creations.contains(replica)) {
+            openNow(replica);
+        }
     }
 
     void cancel(Replica replica) {

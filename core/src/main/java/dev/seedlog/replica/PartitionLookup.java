@@ -112,6 +112,19 @@ public final class PartitionLookup {
         return new Result(replica, replica.unavailable());
     }
 
+    /**
+     * Like {@link #find}, but never fails for a log that is yet to be created. A log accepts any sequence of an unknown
+     * producer, so a second batch in flight would overtake the rejected one for ever.
+     */
+    public Result findForAppend(@Nullable Grant grant, Uuid topicId, @Nullable String topic, int partition) {
+        Result result = find(grant, topicId, topic, partition);
+        if (result.replica() != null || result.error() != ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+            return result;
+        }
+        replicas.expedite(requireNonNull(nameOf(topicId, topic)), partition);
+        return find(grant, topicId, topic, partition);
+    }
+
     /** The error for a client without a grant. An unknown topic id has no name, so no ACL can apply to it. */
     public ErrorCode errorWithoutGrant(Uuid topicId, @Nullable String topic) {
         return nameOf(topicId, topic) == null ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.TOPIC_AUTHORIZATION_FAILED;

@@ -116,6 +116,15 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         return findIn(byId.get(topicId), partition);
     }
 
+    /** Creates the log of a partition now, if it waits in the {@link LogBacklog}. */
+    void expedite(String topic, int partition) {
+        ReplicaTopic found = byName.get(topic);
+        Replica replica = found == null ? null : found.partition(partition);
+        if (replica != null) {
+            backlog.expedite(replica);
+        }
+    }
+
     private @Nullable Replica findIn(@Nullable ReplicaTopic topic, int partition) {
         Replica replica = topic == null ? null : topic.partition(partition);
         return replica == null || replica.log() != null || backlog.tryExpedite(replica) ? replica : null;

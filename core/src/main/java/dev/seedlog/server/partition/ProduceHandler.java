@@ -88,7 +88,7 @@ final class ProduceHandler {
         if (response.context.version() >= FIRST_VERSION_BY_ID && topic.topicId().isZero()) {
             return response.pending.addRejected(ErrorCode.UNKNOWN_TOPIC_ID, null);
         }
-        PartitionLookup.Result result = lookup.find(grant, topic.topicId(), topic.name(), partition.index());
+        PartitionLookup.Result result = lookup.findForAppend(grant, topic.topicId(), topic.name(), partition.index());
         if (result.error() != ErrorCode.NONE) {
             return response.pending.addRejected(result.error(), null);
         }

@@ -3,12 +3,17 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.BufferSlice;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.message.ProduceRequest;
+import dev.seedlog.wire.message.ProduceResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +42,21 @@ class LargeTopicTest {
         assertEquals(0, produceToLast());
         assertTrue(logs() < PARTITIONS / 2, "logs: " + logs());
         awaitLogs(PARTITIONS);
+    }
+
+    /** After a rejected first batch, the log would accept the second one of its producer, and never the retry. */
+    @Test
+    void noFirstBatchIsRejectedForLackOfALog() {
+        create();
+        var batch = ProduceRequest.PartitionProduceData.builder()
+                .records(Payload.of(BufferSlice.of(DataPath.batch(1))));
+        var topic = ProduceRequest.TopicProduceData.builder().name("large")
+                .partitionData(List.of(batch.index(PARTITIONS - 1).build(), batch.index(PARTITIONS - 2).build()));
+
+        ProduceResponse response = node.call(Api.PRODUCE, DataPath.PRODUCE_VERSION, ProduceRequest.builder()
+                .acks(DataPath.ALL).timeoutMs(30_000).topicData(List.of(topic.build())).build(), ProduceResponse::read);
+
+        response.responses().get(0).partitionResponses().forEach(each -> assertEquals(0, each.errorCode()));
     }
 
     @Test
