@@ -6,6 +6,7 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FlushDone;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 
 /**
  * Limits concurrent flushes or prefetches. Each keeps a file open, and thousands of logs may request one in the same
@@ -13,8 +14,9 @@ import java.util.ArrayDeque;
  */
 public final class DiskQueue {
 
-    private final int maxRunning;
-    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
+    /** Each returns false if it has to wait on. */
+    private final ArrayDeque<BooleanSupplier> waiting = new ArrayDeque<>(0);
+    private int maxRunning;
     private int running;
 
     public DiskQueue(int maxRunning) {
@@ -26,34 +28,55 @@ public final class DiskQueue {
         return new DiskQueue(Integer.MAX_VALUE);
     }
 
+    /** Changes the limit, which must be positive. Waiting operations notice that when a running one ends. */
+    public void limitTo(int newMaxRunning) {
+        maxRunning = newMaxRunning;
+    }
+
     /** Whether the limit of running operations is reached. */
     public boolean isFull() {
         return running >= maxRunning;
     }
 
     /**
-     * Runs {@code start} now or when there is room. It may call {@link #flush} or {@link #prefetch} once.
+     * Runs {@code start} now or when there is room. It may call {@link #flush} or {@link #prefetch} once. If it finds
+     * no descriptor, it runs again when a running operation has ended.
      *
      * @param onLateFailure gets the exception of a start that has waited
      * @throws DiskException if a start fails that has not waited
      */
     public void submit(Runnable start, DiskDone onLateFailure) {
-        if (!isFull() && waiting.isEmpty()) {
-            start.run();
+        if (!isFull() && waiting.isEmpty() && tryStart(start)) {
             return;
         }
-        await(() -> {
+        waiting.add(() -> {
             try {
-                start.run();
+                return tryStart(start);
             } catch (DiskException e) {
                 onLateFailure.onDone(e);
+                return true;
             }
         });
     }
 
+    private boolean tryStart(Runnable start) {
+        try {
+            start.run();
+            return true;
+        } catch (DiskException e) {
+            if (e.kind() != DiskException.Kind.TOO_MANY_OPEN_FILES || running == 0) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /** Calls back when this full queue has room again. */
     public void await(Runnable onRoom) {
-        waiting.add(onRoom);
+        waiting.add(() -> {
+            onRoom.run();
+            return true;
+        });
     }
 
     /** Starts a flush that has room. */
@@ -78,7 +101,11 @@ public final class DiskQueue {
 
     private void startWaiting() {
         while (!isFull() && !waiting.isEmpty()) {
-            waiting.remove().run();
+            BooleanSupplier next = waiting.remove();
+            if (!next.getAsBoolean()) {
+                waiting.addFirst(next);
+                return;
+            }
         }
     }
 }

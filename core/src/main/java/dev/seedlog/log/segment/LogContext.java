@@ -50,11 +50,11 @@ public final class LogContext {
         this.checkpoints = checkpoints;
         this.random = env.random().fork("log");
         this.scan = new BatchScan(env.faults());
-        this.openFiles = new OpenLogFiles(limits.files(), env.timers());
+        this.flushQueue = new DiskQueue(limits.files().maxFlushes());
+        this.openFiles = new OpenLogFiles(limits.files(), flushQueue, env.timers());
         if (env.disk() instanceof ReclaimingDisk reclaiming) {
             reclaiming.reclaimFrom(openFiles);
         }
-        this.flushQueue = new DiskQueue(limits.files().maxFlushes());
         this.prefetchQueue = new DiskQueue(limits.files().maxPrefetches());
         this.rolls = new PendingRolls(limits.files().maxIdleFiles());
         this.segments = new SegmentBudget(limits.segmentHeapBytes(), env.clock());

@@ -3,6 +3,7 @@ package dev.seedlog.log.segment;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
+import dev.seedlog.log.file.DiskQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -24,6 +25,7 @@ final class OpenLogFiles {
 
     private static final int MAX_LOOKED_AT = 8;
     private static final int MAX_LOOKED_AT_FOR_FLUSHED = 64;
+    private static final int SHORTAGE_FLUSHES_PART = 8;
     private static final long SHORTAGE_NANOS = Nanos.ofMillis(60_000);
     private static final long SWEEP_NANOS = Nanos.ofSeconds(1);
     private static final int MAX_LOOKED_AT_IN_SWEEP = 64;
@@ -52,16 +54,21 @@ final class OpenLogFiles {
     }
 
     private final HeldFiles held = new HeldFiles();
+    private final DiskQueue flushes;
     private final Timer shortageEnd;
     private final Timer sweep;
     private final List<Entry> open = new ArrayList<>();
     private FileLimits limits;
     private int hand;
 
-    OpenLogFiles(FileLimits usual, Timers timers) {
+    OpenLogFiles(FileLimits usual, DiskQueue flushes, Timers timers) {
+        this.flushes = flushes;
         this.limits = usual;
-        this.shortageEnd = timers.create("descriptor shortage", () -> limits = usual);
         this.sweep = timers.create("unused files", this::closeUnused);
+        this.shortageEnd = timers.create("descriptor shortage", () -> {
+            limits = usual;
+            flushes.limitTo(usual.maxFlushes());
+        });
     }
 
     boolean canHoldFile() {
@@ -72,6 +79,8 @@ final class OpenLogFiles {
     boolean shrink() {
         int before = open.size();
         limits = new FileLimits(before / 2, limits.wantedFiles());
+        // A file whose flush starts at once cannot be closed.
+        flushes.limitTo(Math.max(1, Math.min(limits.maxFlushes(), before / SHORTAGE_FLUSHES_PART)));
         shortageEnd.startIn(SHORTAGE_NANOS);
         closeInUseAbove(before / 2, null);
         return open.size() < before;
