@@ -74,8 +74,14 @@ public final class HeapLoan {
             bytes = wantedBytes;
         } else {
             shards.addTo(NodeTotal.LOANS, -moreBytes);
+            shards.addTo(NodeTotal.DENIED, moreBytes);
         }
         return isGranted;
+    }
+
+    /** The sum of all denials on the node. A change shows that work waits for memory. */
+    public long deniedBytes() {
+        return shards.addTo(NodeTotal.DENIED, 0);
     }
 
     /** Returns the memory above this size. */

@@ -7,5 +7,9 @@ public enum NodeTotal {
     /** The memory in the shards' budgets for clients. */
     CLIENTS,
     /** The memory of all {@link HeapLoan}s. */
-    LOANS
+    LOANS,
+    /** The memory that loans were denied so far. It grows while any work waits for one. */
+    DENIED,
+    /** The records in the heap that fetches have read on other shards, until a response takes them. */
+    COPIES
 }

@@ -37,6 +37,10 @@ public interface OtherShards {
     default void cancel(int shard, long id) {
     }
 
+    /** The records of a result were dropped, or are charged to their client from now on. */
+    default void onConsumed(ShardFetchResult result) {
+    }
+
     /** Removes another shard's part of a session of this one. */
     default void endPart(int shard, int sessionId) {
     }

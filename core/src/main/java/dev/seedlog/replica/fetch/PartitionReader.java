@@ -164,10 +164,9 @@ public final class PartitionReader {
                     checkLastEpoch(found, served.log(), wanted);
                 }
                 if (reader.isFollower() && found.isReadable()) {
-                    checkDeletedRecords(found, served.log(), wanted,
-                            replica.metadata().mayBeElected(reader.brokerId()));
+                    checkDeletedRecords(found, served.log(), wanted, isElectable(reader, replica));
                 }
-            } else if (reader.brokerEpoch() >= 0 && !replica.metadata().mayBeElected(reader.brokerId())) {
+            } else if (reader.brokerEpoch() >= 0 && !isElectable(reader, replica)) {
                 checkEmptyLog(found, served, wanted);
             }
             // After a truncation, a consumer must get the error from the leader. A follower would send it back.
@@ -176,6 +175,12 @@ public final class PartitionReader {
             }
         }
         return found;
+    }
+
+    /** The controller may have added the follower to the ISR before this broker's metadata shows that. */
+    private static boolean isElectable(FetchReader follower, Replica replica) {
+        return replica.metadata().mayBeElected(follower.brokerId())
+                || replica.requireLeader().isInMaximalIsr(follower.brokerId());
     }
 
     private static void checkDivergence(FetchReader reader, FetchedPartition found, PartitionLog log,
@@ -281,7 +286,7 @@ public final class PartitionReader {
                     bytesLeft = Math.min(bytesLeft, MAX_COPIED_BYTES - result.heapBytes());
                 }
                 if (first || bytesLeft > 0) {
-                    read(request.reader(), partition, (int) Math.max(0, bytesLeft), first, copies);
+                    read(request, partition, (int) Math.max(0, bytesLeft), first, copies);
                 }
             }
             if (partition.error() == ErrorCode.NONE) {
@@ -292,13 +297,14 @@ public final class PartitionReader {
         }
     }
 
-    private void read(FetchReader reader, FetchedPartition partition, int maxBytes, boolean minOneBatch,
+    private void read(PartitionReads request, FetchedPartition partition, int maxBytes, boolean minOneBatch,
             boolean copies) {
+        FetchReader reader = request.reader();
         long offset = partition.requested().wanted().fetchOffset();
         ServedPartition served = partition.requireServed();
         try {
             if (partition.isOnlyRemote()) {
-                readRemote(reader, partition, maxBytes, minOneBatch);
+                readRemote(request, partition, maxBytes, minOneBatch);
                 return;
             }
             LogRead read = reader.isFollower() ? readForFollower(reader, partition, maxBytes, minOneBatch)
@@ -307,7 +313,7 @@ public final class PartitionReader {
                 partition.fail(ErrorCode.OFFSET_OUT_OF_RANGE);
                 return;
             }
-            read = copies ? read.copied() : read;
+            read = copies ? copyOf(read, request) : read;
             partition.found(read, reader.committedOnly() ? abortedTransactions(served.log(), offset, read) : null);
             if (read.sizeBytes() > 0 && served instanceof PartitionFollower) {
                 selector.servedByFollower();
@@ -329,10 +335,22 @@ public final class PartitionReader {
         }
     }
 
+    private static LogRead copyOf(LogRead read, PartitionReads request) {
+        if (read.region() == null || request.mayCopy().getAsBoolean()) {
+            return read.copied();
+        }
+        read.region().release();
+        return LogRead.TOO_LARGE;
+    }
+
     /** Only the leader reads the object store, and only for consumers. */
-    private static void readRemote(FetchReader reader, FetchedPartition partition, int maxBytes, boolean minOneBatch) {
+    private static void readRemote(PartitionReads request, FetchedPartition partition, int maxBytes,
+            boolean minOneBatch) {
+        FetchReader reader = request.reader();
         if (reader.isFollower()) {
             partition.fail(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+        } else if (!request.mayCopy().getAsBoolean()) {
+            partition.found(LogRead.TOO_LARGE, reader.committedOnly() ? List.of() : null);
         } else if (partition.requireServed() instanceof PartitionLeader leader) {
             RemoteLog.Read read = requireNonNull(leader.log().tiers().remote()).read(
                     partition.requested().wanted().fetchOffset(), maxBytes, minOneBatch,

@@ -159,7 +159,7 @@ public final class PendingFetch implements Waiter {
         if (!others.isEmpty()) {
             own.removeIf(SessionPartition::isElsewhere);
         }
-        return new PartitionReads(own, reader, limits.maxBytes());
+        return new PartitionReads(own, reader, limits.maxBytes(), () -> true);
     }
 
     private ShardFetchResult readAgain() {

@@ -39,6 +39,7 @@ final class RemoteFetch {
 
     private void onResult(ShardFetchResult result) {
         if (newest != null) {
+            shards.onConsumed(newest);
             newest.release();
         }
         newest = result;
@@ -74,6 +75,7 @@ final class RemoteFetch {
                 shards.cancel(shard, id);
             }
         }
+        shards.onConsumed(result);
         newest = ShardFetchResult.IDLE;
         listener = null;
         return result;

@@ -22,6 +22,7 @@ public final class ShardFetch implements Waiter {
     private final FetchLimits limits;
     private final boolean isIncremental;
     private final Clock clock;
+    private final CopiesInTransit copies;
     private final RequestFailures failures;
     private final Consumer<ShardFetchResult> onResult;
     private final Rereads rereads;
@@ -31,7 +32,7 @@ public final class ShardFetch implements Waiter {
 
     /** Creates a fetch that has just arrived, and applies its changes to the session. */
     public ShardFetch(PartitionReader partitions, SessionPart part, ShardFetchRequest request, Clock clock,
-            Timers timers, RequestFailures failures, Consumer<ShardFetchResult> onResult) {
+            Timers timers, CopiesInTransit copies, RequestFailures failures, Consumer<ShardFetchResult> onResult) {
         this.partitions = partitions;
         this.part = part;
         this.reader = request.reader();
@@ -39,6 +40,7 @@ public final class ShardFetch implements Waiter {
         this.isIncremental = request.isIncremental();
         this.clock = clock;
         this.rereads = new Rereads(timers, this::readAgain);
+        this.copies = copies;
         this.failures = failures;
         this.onResult = onResult;
         part.onFetch(clock.nanoTime());
@@ -62,7 +64,7 @@ public final class ShardFetch implements Waiter {
 
     /** An unexpected exception fails all partitions, which completes the fetch. */
     private ShardFetchResult read(boolean isFirst) {
-        PartitionReads reads = new PartitionReads(part.active(), reader, limits.maxBytes());
+        PartitionReads reads = new PartitionReads(part.active(), reader, limits.maxBytes(), copies::hasRoom);
         try {
             return isFirst ? partitions.readFirst(reads) : partitions.readAgain(reads);
         } catch (RuntimeException | StackOverflowError e) {
@@ -98,6 +100,7 @@ public final class ShardFetch implements Waiter {
         }
         partitions.countRead(reader, result);
         result.leaveShard(outlook, time.nanos());
+        copies.add(result);
         onResult.accept(result);
     }
 

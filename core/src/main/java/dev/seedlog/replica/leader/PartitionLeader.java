@@ -314,6 +314,11 @@ public final class PartitionLeader extends ServedPartition {
         return replicas.isCommitted(brokerId) && offset == log.logEndOffset() && !isEpochEnded();
     }
 
+    /** Whether a broker is in the ISR, or in one that this leader has proposed. */
+    public boolean isInMaximalIsr(int brokerId) {
+        return replicas.isInMaximal(brokerId);
+    }
+
     /** Marks the partition as idle in a follower's session. */
     public void setIdle(int brokerId, FollowerLiveness session) {
         requireNonNull(replicas.follower(brokerId)).setIdle(session);

@@ -7,21 +7,25 @@ import dev.seedlog.env.Timers;
 
 /**
  * The large charges of a {@link MemoryAccount}. Work on other shards may wait for this memory and cannot evict its
- * holder, so a loan that does not move for a minute is evicted in any case.
+ * holder, so a loan that does not move for a minute is evicted in any case. While loans are denied, it has ten seconds
+ * in all without progress. So a client that trickles gives way before the requests behind it time out.
  */
 final class AccountLoan {
     private static final long CHECK_NANOS = Nanos.ofSeconds(1);
     private static final int MAX_STALLED_CHECKS = 60;
+    private static final int MAX_BLOCKING_CHECKS = 10;
 
     private final HeapLoan loan;
-    private final MemoryAccount.Owner owner;
+    private final MemoryAccount account;
     private final Runnable evict;
     private final Timer timer;
     private int stalledChecks;
+    private int blockingChecks;
+    private long deniedBytes;
 
-    AccountLoan(HeapLoan loan, MemoryAccount.Owner owner, Timers timers, Runnable evict) {
+    AccountLoan(HeapLoan loan, MemoryAccount account, Timers timers, Runnable evict) {
         this.loan = loan;
-        this.owner = owner;
+        this.account = account;
         this.evict = evict;
         this.timer = timers.create("stalled loan", this::check);
     }
@@ -42,6 +46,8 @@ final class AccountLoan {
     void add(long moreBytes) {
         if (loan.tryRaiseTo(loan.bytes() + moreBytes, HeapLoan.Purpose.IN_USE)) {
             stalledChecks = 0;
+            blockingChecks = 0;
+            deniedBytes = loan.deniedBytes();
             timer.startIn(CHECK_NANOS);
         }
     }
@@ -55,8 +61,13 @@ final class AccountLoan {
 
     private void check() {
         timer.startIn(CHECK_NANOS);
-        stalledChecks = owner.movingBytes() > loan.bytes() / 2 ? 0 : stalledChecks + 1;
-        if (stalledChecks >= MAX_STALLED_CHECKS) {
+        stalledChecks = account.owner().movingBytes() > loan.bytes() / 2 ? 0 : stalledChecks + 1;
+        long deniedBefore = deniedBytes;
+        deniedBytes = loan.deniedBytes();
+        if (stalledChecks > 0 && deniedBytes != deniedBefore && !account.isWaiting()) {
+            blockingChecks++;
+        }
+        if (stalledChecks >= MAX_STALLED_CHECKS || blockingChecks >= MAX_BLOCKING_CHECKS) {
             evict.run();
         }
     }

@@ -88,7 +88,7 @@ public final class MemoryBudget {
     }
 
     AccountLoan newLoan(MemoryAccount account) {
-        return new AccountLoan(requireNonNull(heap).newLoan(), account.owner(), timers, () -> evict(List.of(account)));
+        return new AccountLoan(requireNonNull(heap).newLoan(), account, timers, () -> evict(List.of(account)));
     }
 
     /** Changes the limit, to at most the first one. Accounts are evicted in a later turn if they exceed it. */

@@ -32,7 +32,7 @@ public final class PartitionService implements BrokerService {
         reader = new PartitionReader(shard.partitions(),
                 new ReplicaSelector(shard.node(), shard.metadata(), env.probes()));
         fetches = new ShardFetches(shard.mailbox(), new PartitionOwnership(shard.owners(), shard.metadata()), reader,
-                sessions, env.clock(), env.timers(), shard.failures());
+                sessions, env, shard.failures());
         listOffsets = new ListOffsetsHandler(shard);
     }
 

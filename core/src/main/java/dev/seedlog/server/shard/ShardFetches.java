@@ -2,8 +2,10 @@ package dev.seedlog.server.shard;
 
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.Timers;
+import dev.seedlog.replica.fetch.CopiesInTransit;
 import dev.seedlog.replica.fetch.FetchSession;
 import dev.seedlog.replica.fetch.FetchSessions;
 import dev.seedlog.replica.fetch.FetchTarget;
@@ -28,6 +30,7 @@ public final class ShardFetches implements OtherShards {
     private final FetchSessions sessions;
     private final Clock clock;
     private final Timers timers;
+    private final CopiesInTransit copies;
     private final RequestFailures failures;
     /** The receivers of results by request id. */
     private final Long2ObjectHashMap<Consumer<ShardFetchResult>> requested = new Long2ObjectHashMap<>();
@@ -40,13 +43,14 @@ public final class ShardFetches implements OtherShards {
 
     /** Creates it for the partitions and sessions of a shard. */
     public ShardFetches(ShardMailbox mailbox, PartitionOwnership ownership, PartitionReader partitions,
-            FetchSessions sessions, Clock clock, Timers timers, RequestFailures failures) {
+            FetchSessions sessions, ShardEnv env, RequestFailures failures) {
         this.mailbox = mailbox;
         this.ownership = ownership;
         this.partitions = partitions;
         this.sessions = sessions;
-        this.clock = clock;
-        this.timers = timers;
+        this.clock = env.clock();
+        this.timers = env.timers();
+        this.copies = new CopiesInTransit(env.shards());
         this.failures = failures;
         for (int i = 0; i < mailbox.count(); i++) {
             served.add(new Long2ObjectHashMap<>());
@@ -83,6 +87,11 @@ public final class ShardFetches implements OtherShards {
         // The client usually fetches again at once, so this message can wait for the next one. Until then the other
         // shard may read once in vain.
         mailbox.sendWithNext(shard, new FetchMessage.Cancel(id));
+    }
+
+    @Override
+    public void onConsumed(ShardFetchResult result) {
+        copies.remove(result);
     }
 
     @Override
@@ -138,12 +147,13 @@ public final class ShardFetches implements OtherShards {
         int sessionId = message.request().sessionId();
         SessionPart part = sessionId == FetchSession.NOT_KEPT ? new SessionPart()
                 : parts.computeIfAbsent(sessionId, any -> new SessionPart());
-        ShardFetch fetch = new ShardFetch(partitions, part, message.request(), clock, timers, failures, result -> {
+        Consumer<ShardFetchResult> send = result -> {
             if (!result.hasMore()) {
                 served.get(from).remove(id);
             }
             mailbox.send(from, new FetchMessage.Result(id, result));
-        });
+        };
+        ShardFetch fetch = new ShardFetch(partitions, part, message.request(), clock, timers, copies, failures, send);
         served.get(from).put(id, fetch);
         fetch.begin();
     }
@@ -151,6 +161,7 @@ public final class ShardFetches implements OtherShards {
     private void onResult(int from, long id, ShardFetchResult result) {
         Consumer<ShardFetchResult> waiting = result.hasMore() ? requested.get(id) : requested.remove(id);
         if (waiting == null) {
+            copies.remove(result);
             result.release();
             // The other shard does not know yet that the fetch is complete.
             mailbox.sendWaiting(from);

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.specs.broker.DataPath;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.FetchRequest;
+import dev.seedlog.wire.message.FetchResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -21,6 +25,34 @@ class EmptyFollowerTest {
 
     @AutoClose
     private final SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller").start();
+
+    @Test
+    void aFollowerThatIsProposedForTheIsrIsNotSentBack() {
+        TopicClient topic = TopicClient.create(cluster,
+                TopicSpec.named("orders").replicas(1, 2).minInsyncReplicas(1).config("retention.ms", "-1"));
+        topic.produceAll(1, 5);
+        cluster.node(2).stop().isolateFrom(cluster.node(1)).start().awaitServing();
+        cluster.runFor(Duration.ofSeconds(1));
+        assertEquals(List.of(1), cluster.isrOf("orders", 0));
+        cluster.node(3).pause();
+
+        fetchAsFollower(DataPath.from(0, 5).toBuilder().logStartOffset(0).lastFetchedEpoch(0));
+        var afterRetention = fetchAsFollower(DataPath.from(0, 5).toBuilder().logStartOffset(5));
+
+        assertEquals(0, afterRetention.errorCode());
+        assertEquals(-1, afterRetention.divergingEpoch().endOffset());
+        cluster.node(3).resume();
+        cluster.heal();
+    }
+
+    private FetchResponse.PartitionData fetchAsFollower(FetchRequest.FetchPartition.Builder partition) {
+        MetadataImage image = cluster.node(1).metadata();
+        var follower = FetchRequest.ReplicaState.builder().replicaId(2).replicaEpoch(image.cluster().brokerEpoch(2));
+        var topic = FetchRequest.FetchTopic.builder().topicId(image.topics().topic("orders").id())
+                .partitions(List.of(partition.build()));
+        var request = FetchRequest.builder().replicaState(follower.build()).topics(List.of(topic.build()));
+        return DataPath.partitions(cluster.node(1).call(Api.FETCH, 15, request.build(), FetchResponse::read)).get(0);
+    }
 
     @Test
     void theStartOfADroppedHistoryHidesNoLaterRecord() {

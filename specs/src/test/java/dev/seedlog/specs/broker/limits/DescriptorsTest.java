@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.NodeTotal;
 import dev.seedlog.log.Batches;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
@@ -16,6 +18,7 @@ import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -84,6 +87,33 @@ class DescriptorsTest extends SingleNodeTest {
     }
 
     @Test
+    void pipelinedFetchesCopyLittleBeforeTheirClientIsCharged() {
+        int heapBytes = 32 << 20;
+        node.stop().machine().setMemory(heapBytes);
+        startAgain();
+        createTopic("t", PARTITIONS);
+        byte[] batch = DataPath.batch(300);
+        IntStream.range(0, PARTITIONS).forEach(partition -> DataPath.produce(client, "t", partition, batch));
+        ByteArrayOutputStream requests = new ByteArrayOutputStream();
+        for (int i = 0; i < 30; i++) {
+            requests.writeBytes(WireClient.frame(Api.FETCH, DataPath.FETCH_VERSION, i, fetchAll(0).build()));
+        }
+        WireClient greedy = node.connect();
+        greedy.pauseReads();
+
+        greedy.sendRaw(requests.toByteArray());
+
+        long endNanos = cluster.nowNanos() + Nanos.ofSeconds(1);
+        cluster.stepUntil(() -> {
+            long copiedBytes = node.machine().total(NodeTotal.COPIES);
+            assertTrue(copiedBytes < heapBytes / 16, "copied: " + copiedBytes);
+            return cluster.nowNanos() > endNanos;
+        });
+        assertEquals(0, node.machine().total(NodeTotal.COPIES));
+        assertAllBeginAt(0, DataPath.fetch(client, fetchAll(0)));
+    }
+
+    @Test
     void flushesOfAllReplicasWaitForDescriptorsAndAreDurable() {
         restartWith("seedlog.fsync.acks", "true");
         createTopic("t", PARTITIONS);
@@ -125,6 +155,21 @@ class DescriptorsTest extends SingleNodeTest {
         assertAllBeginAt(0, DataPath.fetch(client, fetchAll(0)));
         assertEquals(0, node.disk().descriptors().rejectedOpens());
         node.disk().descriptors().limit(10_000);
+    }
+
+    @Test
+    void logsGiveWayAlthoughAllTheirFilesAreUnflushed() {
+        restartWith("seedlog.max.open.files", "1000000");
+        createTopic("t", PARTITIONS, "segment.ms", "1");
+        cluster.runFor(Duration.ofSeconds(1));
+
+        node.disk().descriptors().limit(PARTITIONS + 10);
+        produceToAll(0);
+        produceToAll(1);
+        node.stop().powerCut();
+        startAgain();
+
+        assertAllBeginAt(1, DataPath.fetch(client, fetchAll(1)));
     }
 
     @Test

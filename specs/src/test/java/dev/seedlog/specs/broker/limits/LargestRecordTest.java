@@ -129,6 +129,24 @@ class LargestRecordTest {
     }
 
     @Test
+    void aRequestThatTricklesGivesWayToOneThatWaits() {
+        records.create("t", Map.of());
+        WireClient slow = cluster.node(1).connect();
+        slow.sendRaw(Arrays.copyOf(frameOf(new byte[VALUE_BYTES]), VALUE_BYTES / 8));
+        cluster.awaitUntil("the frame has its buffer", () -> borrowedBytes() > VALUE_BYTES);
+        WireClient producer = cluster.node(1).connect();
+        producer.sendRaw(frameOf(records.batch(Compression.NONE)));
+
+        for (int step = 0; step < 5 && !slow.isClosed(); step++) {
+            slow.sendRaw(new byte[VALUE_BYTES / 30]);
+            cluster.runFor(Duration.ofSeconds(5));
+        }
+
+        assertTrue(slow.isClosed());
+        cluster.awaitUntil("the producer has its response", producer::hasResponse);
+    }
+
+    @Test
     void aRequestThatCanNeverFitGetsAnError() throws IOException {
         LargeRecords huge = new LargeRecords(cluster, HEAP_BYTES / 2);
         huge.create("t", Map.of());
