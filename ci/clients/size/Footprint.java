@@ -19,8 +19,8 @@ import javax.management.remote.JMXServiceURL;
  */
 record Footprint(long heapMb, long directMb, long logFiles, long otherDescriptors) {
 
-    /** The state of further segments, producers and groups, and the blocks of codecs. */
-    private static final int HEAP_GROWTH_MB = 16;
+    /** The heap's shares for further segments and for codecs. The state of producers and groups fits in, too. */
+    private static final int HEAP_GROWTH_MB = 16 + 8;
     /** The pools of free buffers stay filled: on each shard 4 MB to receive and 4 MB to send. */
     private static final int DIRECT_GROWTH_MB = 40;
     /** Unflushed files stay open, and each active segment may have got an index of aborted transactions. */
