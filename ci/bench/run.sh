@@ -10,6 +10,7 @@
 #                      (ACLs), kafka-tls, seedlog-tls, or the path of another checkout's bin/seedlog
 #   --shards '1 4'     measures each Seedlog with each number of shards, instead of its default
 #   --partitions 6     the partitions of a case's topic
+#   --producers 200    in the case wide, the producers that write to each partition; 900 take 1 GB of heap
 #   --pairs 3          how often each system is started, and how often it has a turn at each case
 #   --seconds 3        the longest time of a load
 #   --warm-up 40       the longest warm-up of a system, in seconds for each node
@@ -29,7 +30,7 @@
 #   txn-RECORDS-PRODUCERS        transactions of so many records, one after the other for each producer
 #   txn-transform                transactions that copy records and commit their offsets
 #   transactions                 seven of these
-#   wide                         one node with 4,000 partitions: a light load, creation, deletion, a kill
+#   wide                         one node with 4,000 partitions: a light load, creation, deletion, growth, a kill
 #   ssl-engine                   the JDK's SSLEngine alone, as the floor of TLS
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -120,7 +120,7 @@ public final class Benchmark {
                 clusters.add(cluster);
                 cluster.start();
                 new WideCase(cluster, load -> new Measurement(cluster, options.seconds, recorder(cluster, pair, load)))
-                        .run(options.warmUpSeconds);
+                        .run(options.warmUpSeconds, options.producers);
                 closeClusters();
             }
             Collections.reverse(order);

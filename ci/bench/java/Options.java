@@ -15,6 +15,8 @@ final class Options {
     boolean wide;
     /** The partitions of each topic of the other cases. */
     int partitions = 6;
+    /** The producers that each partition of {@link WideCase} gets to remember. */
+    int producers = 200;
     int pairs = 3;
     double seconds = 3;
     /** The limit of a cluster's warm-up, for each of its nodes. */
@@ -39,6 +41,7 @@ final class Options {
                 case "--shards" -> words(valueOf(argument, rest)).map(word -> count(argument, word))
                         .forEach(shardCounts::add);
                 case "--partitions" -> partitions = count(argument, valueOf(argument, rest));
+                case "--producers" -> producers = count(argument, valueOf(argument, rest));
                 case "--pairs" -> pairs = (int) Math.ceil(positive(argument, rest));
                 case "--seconds" -> seconds = positive(argument, rest);
                 case "--warm-up" -> warmUpSeconds = positive(argument, rest);
@@ -77,8 +80,8 @@ final class Options {
     }
 
     private static int count(String option, String word) {
-        if (!word.matches("[1-9]\\d?")) {
-            throw new IllegalArgumentException(option + " takes numbers from 1 to 99, not '" + word + "'");
+        if (!word.matches("[1-9]\\d{0,2}")) {
+            throw new IllegalArgumentException(option + " takes numbers from 1 to 999, not '" + word + "'");
         }
         return Integer.parseInt(word);
     }

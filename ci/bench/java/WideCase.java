@@ -16,7 +16,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** One node with 4,000 partitions: their creation, a light load on all of them, a deletion, and a kill. */
+/** One node with 4,000 partitions: a light load, a large topic that comes and goes, growing state, and a kill. */
 final class WideCase {
     /** The default. Kafka lets a killed broker register again only after this time. */
     static final List<String> SETTINGS = List.of("broker.session.timeout.ms=9000");
@@ -43,7 +43,7 @@ final class WideCase {
         this.measurements = measurements;
     }
 
-    void run(double warmUpSeconds) throws Exception {
+    void run(double warmUpSeconds, int producers) throws Exception {
         for (int i = 0; i < TOPICS; i++) {
             topics.add(cluster.createTopic(TOPIC_PARTITIONS));
         }
@@ -59,6 +59,10 @@ final class WideCase {
             cluster.deleteTopic(large);
             return large;
         });
+        Measurement growth =
+                measurements.apply("growth by %,d producer entries".formatted(producers * TOPICS * TOPIC_PARTITIONS));
+        besideProducer(growth, () -> ProducerEntries.add(cluster, topics, TOPIC_PARTITIONS, producers));
+        growth.record(Measure.MEMORY, cluster.processes.residentMegabytes());
 
         Measurement restart = measurements.apply("a start after SIGKILL, until all topics accept records");
         cluster.processes.kill();
