@@ -106,6 +106,11 @@ public final class FetchSession {
         return (long) PARTITION_BYTES * Math.min(size(), part.activeCount() + remotePartitions);
     }
 
+    /** Whether one other shard has had all partitions. */
+    public boolean isOfOneOtherShard() {
+        return remotes.size() == 1 && remotePartitions == size();
+    }
+
     private static long bytesOf(FetchTarget target) {
         return PARTITION_BYTES + (target.topic() == null ? 0 : Character.BYTES * target.topic().length());
     }

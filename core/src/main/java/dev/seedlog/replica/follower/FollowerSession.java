@@ -103,6 +103,11 @@ final class FollowerSession {
     /** Starts a new session after an error: the next fetch contains all partitions. */
     void reset(Collection<FollowedPartition> all) {
         id = NONE;
+        replace(all);
+    }
+
+    /** Starts a new session. Its first fetch names the present one, which the leader then closes. */
+    void replace(Collection<FollowedPartition> all) {
         epoch = 0;
         members.clear();
         atDisk.clear();

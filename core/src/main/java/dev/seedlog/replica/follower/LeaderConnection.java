@@ -94,6 +94,12 @@ final class LeaderConnection implements ChannelListener {
         }
     }
 
+    /** Closes the connection. The next request opens another one without a backoff. */
+    void redial() {
+        close();
+        retry.stop();
+    }
+
     /** Closes the connection for good. */
     void stop() {
         address = null;

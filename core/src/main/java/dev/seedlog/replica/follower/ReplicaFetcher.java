@@ -53,6 +53,7 @@ final class ReplicaFetcher {
     private final LeaderConnection connection;
     private final OffsetLocator locator;
     private final FollowerSession session;
+    private final Redials redials;
     private final FollowerThrottle throttle;
     private final BrokerTopicMetrics metrics;
     private final Meter requests;
@@ -86,6 +87,7 @@ final class ReplicaFetcher {
         this.connection = new LeaderConnection(env, buffers, settings);
         this.locator = new OffsetLocator(connection, messages, new Located());
         this.session = new FollowerSession(messages);
+        this.redials = new Redials(env);
         this.throttle = new FollowerThrottle(throttle, env.timers());
         this.backoffTimer = env.timers().create("follower backoff", this::endBackoffs);
         // The end of the turn sends a fetch.
@@ -204,6 +206,10 @@ final class ReplicaFetcher {
         if (inFlight || !flushing.isEmpty() || partitions.isEmpty() || !connection.isUsable()) {
             return;
         }
+        if (redials.tryBegin()) {
+            connection.redial();
+            session.replace(partitions.values());
+        }
         throttle.holdBack(partitions, changed);
         FetchRequest request = session.next(brokerEpoch.getAsLong(), partitions, changed);
         if (request == null) {
@@ -234,6 +240,7 @@ final class ReplicaFetcher {
     }
 
     private void take(FetchResponse response) {
+        redials.onResponse(response);
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
             LOG.debug("A fetch failed: {}", error);

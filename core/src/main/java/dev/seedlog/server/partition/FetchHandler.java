@@ -14,6 +14,7 @@ import dev.seedlog.replica.fetch.FetchedPartition;
 import dev.seedlog.replica.fetch.OtherShards;
 import dev.seedlog.replica.fetch.PartitionReader;
 import dev.seedlog.replica.fetch.PendingFetch;
+import dev.seedlog.replica.served.OtherShardField;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
@@ -88,7 +89,10 @@ public final class FetchHandler {
                     public void onComplete(List<FetchedPartition> found, long otherShardsNanos) {
                         context.addOtherShard(otherShardsNanos);
                         holdRecords(context, found);
-                        context.respond(response(context, sessionId, found));
+                        // Only versions with tagged fields have a broker epoch.
+                        boolean isMisplaced = reader.brokerEpoch() >= 0 && session.isOfOneOtherShard();
+                        context.respond(response(context, sessionId, found)
+                                .unknownTaggedFields(isMisplaced ? OtherShardField.FIELDS : List.of()).build());
                     }
 
                     @Override
@@ -124,7 +128,7 @@ public final class FetchHandler {
         }
     }
 
-    private FetchResponse response(RequestContext context, int sessionId, List<FetchedPartition> found) {
+    private FetchResponse.Builder response(RequestContext context, int sessionId, List<FetchedPartition> found) {
         LeaderHints hints = context.version() < FIRST_VERSION_WITH_LEADERS ? null
                 : new LeaderHints(lookup.image(), context.connection().listenerName());
         List<FetchResponse.FetchableTopicResponse> topics = new ArrayList<>();
@@ -140,7 +144,7 @@ public final class FetchHandler {
             }
         }
         return FetchResponse.builder().sessionId(sessionId).responses(topics)
-                .nodeEndpoints(hints == null ? List.of() : endpoints(hints)).build();
+                .nodeEndpoints(hints == null ? List.of() : endpoints(hints));
     }
 
     private static FetchResponse.PartitionData withLeader(FetchedPartition found, LeaderHints hints) {

@@ -103,6 +103,21 @@ class IdlePartitionsTest {
         assertEquals(PARTITIONS, fetch(naming()).size());
     }
 
+    @Test
+    void busyFetchersEndUpOnTheShardsOfTheirPartitions() {
+        cluster.world().faults().force("replica.redial.early", 200);
+        IntStream.range(0, 400).forEach(i -> produce(i % 4));
+        long redials = cluster.world().probes().count("replica.redial");
+
+        IntStream.range(0, 100).forEach(i -> produce(i % 4));
+
+        assertTrue(redials > 0);
+        assertEquals(redials, cluster.world().probes().count("replica.redial"));
+        assertEquals(1 + 4,
+                cluster.node(1).metrics().get("kafka.server:type=FetchSessionCache,name=NumIncrementalFetchSessions"),
+                "the sessions of the consumer and of four fetchers");
+    }
+
     private double reads() {
         return cluster.node(1).metrics().get("kafka.server:type=BrokerTopicMetrics,name=TotalFetchRequestsPerSec");
     }
