@@ -15,9 +15,8 @@ public final class EntrySizes {
     private final UserBudget budget;
     private final Map<String, Entry> byId = new LinkedHashMap<>();
     private long totalBytes;
-    /** The size at the first decision after the shard's last failover. */
-    private long baselineBytes;
-    private long baselineFailovers = -1;
+    /** The size for which the budget had room at the last growth. */
+    private long promisedBytes = Long.MAX_VALUE;
     /** The last new entry that was admitted, and its user. Its append can fail, so it may never exist. */
     private @Nullable String admittedId;
     private @Nullable String admittedUser;
@@ -66,10 +65,6 @@ public final class EntrySizes {
      * @throws RejectedException with POLICY_VIOLATION if the user would hold too much
      */
     public void admit(Growth growth, @Nullable String user) {
-        if (baselineFailovers != budget.failovers()) {
-            baselineFailovers = budget.failovers();
-            baselineBytes = totalBytes;
-        }
         Entry entry = growth.entryId() == null ? null : byId.get(growth.entryId());
         if (growth.bytes() == 0) {
             if (entry != null && user != null && (entry.user == null || entry.user.equals(UNKNOWN_USER))) {
@@ -79,8 +74,8 @@ public final class EntrySizes {
         }
         String holder = entry == null ? null : entry.user;
         String payer = user != null ? user : holder != null ? holder : UNKNOWN_USER;
-        budget.admit(payer, growth, entry == null || payer.equals(holder) ? 0 : entry.sizeBytes, holder == null,
-                totalBytes, baselineBytes);
+        long adoptedBytes = entry == null || payer.equals(holder) ? 0 : entry.sizeBytes;
+        promisedBytes = budget.admit(payer, growth, adoptedBytes, holder == null, totalBytes, promisedBytes);
         if (entry == null) {
             admittedId = growth.entryId();
             admittedUser = payer;
@@ -106,7 +101,7 @@ public final class EntrySizes {
     public void clear() {
         byId.values().forEach(entry -> resize(entry, -entry.sizeBytes));
         byId.clear();
-        baselineFailovers = -1;
+        promisedBytes = Long.MAX_VALUE;
         admittedId = null;
     }
 }

@@ -14,6 +14,10 @@ import java.util.Map;
  *
  * <p>Kafka's records name no user, so loaded entries have none until a user changes them. Such entries lower the
  * multiple. Otherwise a user could take most of the rest again after each failover.
+ *
+ * <p>A failover can leave a shard with more state than its limit. Users who hold little must still continue, so each
+ * partition has a margin that other partitions cannot take. A loaded partition gets a whole margin. After that it keeps
+ * the room that its last growth has left, up to one margin.
  */
 public final class UserBudget {
     /** New entries of one user stop at four fifths of the limit. */
@@ -24,30 +28,32 @@ public final class UserBudget {
     private static final int GUARANTEED_PART = 4;
     /** A larger partition can grow by this part of its share, so that its users who hold little can continue. */
     private static final int MARGIN_PART = 16;
-    /** Each failover renews the margins. They end at this multiple of the limit. */
+    /** The margin of a small share, and in a shard far above its limit. It has room for some transactions. */
+    private static final long MIN_MARGIN_BYTES = 8_192;
+    /** Failovers renew the margins. They shrink at this multiple of the limit, and end at that of the setting. */
     private static final int MAX_LIMITS_WITH_MARGINS = 2;
 
     private final StateBudget share;
+    private final long totalBytes;
     private final Map<String, Long> bytesByUser = new LinkedHashMap<>();
     private long usedBytes;
     private long ownedBytes;
     private int partitions;
-    private long failovers;
 
-    /** Creates it without partitions; {@code share} has the limit that each of them adds. */
-    public UserBudget(StateBudget share) {
+    /**
+     * Creates it without partitions.
+     *
+     * @param share has the limit that each partition adds
+     * @param totalBytes the setting, which is the sum of the shares of all partitions
+     */
+    public UserBudget(StateBudget share, long totalBytes) {
         this.share = share;
+        this.totalBytes = totalBytes;
     }
 
-    /** Sets the number of partitions that this shard leads. Each call counts as a failover. */
+    /** Sets the number of partitions that this shard leads. */
     public void leads(int count) {
         partitions = count;
-        failovers++;
-    }
-
-    /** The number of calls of {@link #leads}. */
-    long failovers() {
-        return failovers;
     }
 
     /** The size of all entries on this shard. */
@@ -78,28 +84,32 @@ public final class UserBudget {
      * @param adoptedBytes the size of the entry if the user does not hold it yet, otherwise 0
      * @param isUnowned whether the entry has no user so far
      * @param partitionBytes the size of all entries in its partition
-     * @param baselineBytes the size of that partition at its first decision after the last failover
+     * @param promisedBytes the last result for that partition; {@link Long#MAX_VALUE} after its load
+     * @return the size to which the partition could grow now
      * @throws RejectedException with POLICY_VIOLATION if the user would hold too much
      */
-    void admit(String user, Growth growth, long adoptedBytes, boolean isUnowned, long partitionBytes,
-            long baselineBytes) {
+    long admit(String user, Growth growth, long adoptedBytes, boolean isUnowned, long partitionBytes,
+            long promisedBytes) {
         long limitBytes = limitBytes();
         long unownedBytes = usedBytes - ownedBytes - (isUnowned ? adoptedBytes : 0);
         double ownedPart = Math.max(0, 1 - (double) unownedBytes / limitBytes);
+        long guaranteedBytes =
+                Math.max(share.max() / GUARANTEED_PART, Math.min(promisedBytes, partitionBytes + marginBytes()));
         double freeBytes = Math.max(ownedPart * (limitBytes - usedBytes - growth.bytes()),
-                guaranteedBytes(baselineBytes) - partitionBytes - growth.bytes());
+                guaranteedBytes - partitionBytes - growth.bytes());
         long heldBytes = bytesByUser.getOrDefault(user, 0L) + adoptedBytes;
         int multiple = growth.isNewEntry() ? MULTIPLE_FOR_NEW_ENTRIES : MULTIPLE_FOR_GROWTH;
         if (heldBytes + growth.bytes() > multiple * freeBytes) {
             throw share.rejection(usedBytes, limitBytes, growth.bytes(), " " + user + " holds " + heldBytes
                     + ", and the rest is kept for users who hold less.");
         }
+        return partitionBytes + growth.bytes() + (long) freeBytes;
     }
 
-    /** The size that a partition may have even if the shard is full. */
-    private long guaranteedBytes(long baselineBytes) {
-        boolean hasMargin = usedBytes / MAX_LIMITS_WITH_MARGINS < limitBytes();
-        return Math.max(share.max() / GUARANTEED_PART, hasMargin ? baselineBytes + share.max() / MARGIN_PART : 0);
+    private long marginBytes() {
+        long scaledBytes = usedBytes / MAX_LIMITS_WITH_MARGINS;
+        return Math.max(scaledBytes < limitBytes() ? share.max() / MARGIN_PART : 0,
+                scaledBytes < totalBytes ? Math.min(MIN_MARGIN_BYTES, totalBytes / MARGIN_PART) : 0);
     }
 
     /** Reports the budget. */

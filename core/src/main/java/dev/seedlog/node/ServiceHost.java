@@ -79,7 +79,7 @@ final class ServiceHost implements BrokerShard {
         UserBudget budget = new UserBudget(new StateBudget(name, maxBytes, () -> {
             TopicImage found = metadata.image().topics().topic(topic);
             return found == null ? totalBytes : totalBytes / Math.max(1, found.partitionCount());
-        }, env.clock()));
+        }, env.clock()), totalBytes);
         unusedHeap.count(budget::usedBytes);
         return budget;
     }

@@ -15,7 +15,14 @@ public final class TestBudgets {
 
     /** A budget with this limit. */
     public static UserBudget of(long maxBytes, Clock clock) {
+        return of(maxBytes, 1, clock);
+    }
+
+    /** A budget whose setting is divided among so many partitions. */
+    public static UserBudget of(long totalBytes, int partitions, Clock clock) {
         return new UserBudget(
-                new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> maxBytes, clock));
+                new StateBudget("test", BrokerConfigKeys.SEEDLOG_GROUP_STATE_MAX_BYTES, () -> totalBytes / partitions,
+                        clock),
+                totalBytes);
     }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The user who holds the most is rejected first. */
 class UserBudgetTest {
@@ -115,6 +117,29 @@ class UserBudgetTest {
         assertTrue(grow(partition, "alice", "payments"));
         fill("mallory");
         budget.leads(1);
+        assertFalse(grow(partition, "mallory", "more"));
+        assertTrue(grow(partition, "alice", "payments"));
+    }
+
+    /** Seeds 488159510056, 488159510571 and 488159510690: the margin was smaller than a transaction. */
+    @ParameterizedTest
+    @ValueSource(longs = {39_000, 50_000, 150_000})
+    void aTransactionFitsBesideAFloodThoughTheSharesAreSmall(long floodBytes) {
+        UserBudget small = TestBudgets.of(200_000, 50, new FakeClock());
+        small.leads(10);
+        EntrySizes flooded = new EntrySizes(small);
+        flooded.add("flood", floodBytes);
+
+        assertTrue(grow(flooded, "alice", "payments"));
+        assertTrue(grow(flooded, "alice", "payments"));
+    }
+
+    @Test
+    void aPartitionKeepsItsRoomWhenAnotherOneFillsTheShard() {
+        budget.leads(2);
+        fill("mallory");
+        new EntrySizes(budget).add("loaded", SHARE_BYTES);
+
         assertFalse(grow(partition, "mallory", "more"));
         assertTrue(grow(partition, "alice", "payments"));
     }
