@@ -21,7 +21,7 @@ public final class LogDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
 
     private final List<LogStore> all;
-    private final int preferred;
+    private final int shard;
     private final Map<String, Integer> counts = new LinkedHashMap<>();
     private List<String> cordoned = List.of();
 
@@ -38,7 +38,7 @@ public final class LogDirectories {
      */
     public LogDirectories(List<? extends LogStore> all, int shard) {
         this.all = List.copyOf(all);
-        this.preferred = shard;
+        this.shard = shard;
     }
 
     /** All directories, online or offline. */
@@ -116,7 +116,7 @@ public final class LogDirectories {
         LogStore fewest = null;
         boolean allOnline = true;
         for (int i = 0; i < all.size(); i++) {
-            LogStore directory = all.get((preferred + i) % all.size());
+            LogStore directory = all.get((shard + i) % all.size());
             if (!directory.health().isOnline()) {
                 allOnline = false;
             } else if (directory.requireDirectoryId().equals(assigned)) {
@@ -191,6 +191,11 @@ public final class LogDirectories {
             all.get(i).turnWrites().writeAll();
             all.get(i).space().endTurn();
         }
+    }
+
+    /** Whether this shard reports the events that concern the whole node. */
+    boolean isFirstShard() {
+        return shard == 0;
     }
 
     /** The probes of this shard. */

@@ -11,7 +11,7 @@ import dev.seedlog.metadata.MetadataImage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,6 @@ final class MissingDirectories {
 
     private final int brokerId;
     private final LogDirectories directories;
-    private final Set<Uuid> reported = new TreeSet<>();
     private final Set<Replica> waiting = new LinkedHashSet<>();
     private List<LogStore> confirming = List.of();
 
@@ -42,15 +41,23 @@ final class MissingDirectories {
     void start(MetadataImage image) {
         confirming = directories.all().stream()
                 .filter(each -> each.health().isOnline() && each.disk().exists(markerOf(each))).toList();
+        if (directories.isFirstShard()) {
+            assignedIn(image).filter(directories::isGone)
+                    .forEach(id -> directories.probes().report(LOG, new NodeEvent.FoundDirectoryMissing(id)));
+        }
         onMetadata(image);
+    }
+
+    /** The directories of this broker's replicas, on all shards. */
+    private Stream<Uuid> assignedIn(MetadataImage image) {
+        return image.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
+                .map(partition -> partition.directoryOf(brokerId)).distinct();
     }
 
     /** Deletes a confirmation that the replicas of all shards have used. */
     void onMetadata(MetadataImage image) {
         if (!confirming.isEmpty()
-                && image.topics().byId().values().stream().flatMap(topic -> topic.partitions().values().stream())
-                        .map(partition -> partition.directoryOf(brokerId))
-                        .noneMatch(id -> directories.isGone(id) || directories.isOffline(id))) {
+                && assignedIn(image).noneMatch(id -> directories.isGone(id) || directories.isOffline(id))) {
             confirming.forEach(MissingDirectories::deleteMarker);
             confirming = List.of();
         }
@@ -67,11 +74,7 @@ final class MissingDirectories {
     /** Whether a replica without a log may get an empty one in {@code target}. */
     boolean mayCreateLog(Replica replica, LogStore target) {
         Uuid assigned = replica.assignedDirectory();
-        boolean isGone = directories.isGone(assigned);
-        if (isGone && reported.add(assigned)) {
-            directories.probes().report(LOG, new NodeEvent.FoundDirectoryMissing(assigned));
-        }
-        if (!isGone || !confirming.isEmpty() || replica.metadata().isLedByOtherThan(brokerId)) {
+        if (!directories.isGone(assigned) || !confirming.isEmpty() || replica.metadata().isLedByOtherThan(brokerId)) {
             waiting.remove(replica);
             return true;
         }

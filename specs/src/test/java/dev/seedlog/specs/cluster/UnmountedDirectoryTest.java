@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.log.directory.MetaProperties;
 import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.node.FormatOptions;
@@ -12,9 +13,11 @@ import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.sim.report.TimedEvent;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,18 @@ class UnmountedDirectoryTest {
         broker.format(
                 new FormatOptions(MetaProperties.decode("", broker.disk().content("/data/meta.properties")).clusterId(),
                         InitialVoters.NONE, true, ClusterFeatures.LATEST, List.of()));
+    }
+
+    @Test
+    void aMissingDirectoryIsReportedOnceForAllShards() {
+        cluster.createTopic(TopicSpec.named("orders").partitions(8).replicationFactor(2));
+        List<TimedEvent> events = new ArrayList<>();
+        cluster.timeline().observe(events::add);
+        unmount(broker);
+        broker.start().awaitServing();
+
+        assertEquals(1,
+                events.stream().filter(each -> each.event() instanceof NodeEvent.FoundDirectoryMissing).count());
     }
 
     @Test
