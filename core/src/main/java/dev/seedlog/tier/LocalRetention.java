@@ -52,6 +52,11 @@ final class LocalRetention {
         }
     }
 
+    /** Ends the wait for a verification by the former leader. */
+    void onElected() {
+        unverified = null;
+    }
+
     /** Begins a check, unless one is running. */
     void advance() {
         if (!isRunning) {

@@ -133,6 +133,7 @@ final class PartitionTier implements RemoteLog {
         }
         endCatchUp();
         logEnd = LogEnd.REPLICATED;
+        localRetention.onElected();
         leader = new TierLeader(this, leaderEpoch);
         leader.start();
         deleteRecordsBefore(requestedStartOffset);

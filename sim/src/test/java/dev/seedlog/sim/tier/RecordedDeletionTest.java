@@ -10,6 +10,7 @@ import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.StoreFault;
 import dev.seedlog.tier.bucket.SegmentName;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +84,21 @@ class RecordedDeletionTest {
             t.copyMissing(first);
             t.awaitOffset(EARLIEST, 0);
             t.expectReadsFrom(0);
+        }
+    }
+
+    @Test
+    void aFollowerThatIsElectedNoLongerLeavesTheVerificationToItsLeader() {
+        try (var t = TieredTopic.cluster(2, "remote.log.manager.task.interval.ms", "10000")
+                .create(new int[] {1, 2}, "local.retention.bytes", "-2")) {
+            SimulatedNode former = t.produce(15).awaitUploaded(10).leader();
+            t.store.mount(former.host(), t.store.emptyCopy());
+            t.alter("local.retention.bytes", "1").runFor(11_000);
+            assertEquals(0, t.hits("tier.object.verified"));
+
+            t.store.unmount(former.stop().host());
+            t.runFor(2_000);
+            assertEquals(List.of(10L), t.localSegments(t.leader()));
         }
     }
 
