@@ -6,6 +6,7 @@ import dev.seedlog.env.store.StoreDone;
 import dev.seedlog.log.TieredMarker;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.tier.bucket.BucketLayout;
+import dev.seedlog.tier.bucket.SegmentName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class ManifestSurvey {
     /**
      * Prepares a survey.
      *
-     * @param done gets the first partition whose manifest is missing or ends too early, if there is one
+     * @param done gets the first partition whose manifest or records the store lacks, if there is one
      */
     ManifestSurvey(TierContext context, TaskSteps steps, StoreDone<Optional<TopicPartition>> done) {
         this.context = context;
@@ -35,7 +36,7 @@ final class ManifestSurvey {
     /** Expects the records that this broker, on any shard, has deleted after their upload. */
     void expectOwnUploads() {
         forEachTiered((partition, topicId) -> {
-            int turnOffEpoch = context.metadata.image().storage().turnOffEpoch(topicId, partition.partition());
+            int turnOffEpoch = turnOffEpoch(partition, topicId);
             for (String directory : context.logDirs) {
                 TieredMarker.reliedOnBelow(context.env.disk(), directory + "/" + partition, turnOffEpoch)
                         .ifPresent(offset -> unread.add(new Expectation(partition, topicId, offset)));
@@ -67,15 +68,43 @@ final class ManifestSurvey {
             if (manifest.isDisabled() || manifest.segments().endOffset() >= next.minEndOffset) {
                 readNext();
             } else {
-                done.onSuccess(Optional.of(next.partition));
+                searchSegments(next);
             }
         }, error -> {
             switch (error.kind()) {
-                case NOT_FOUND -> done.onSuccess(Optional.of(next.partition));
+                case NOT_FOUND -> searchSegments(next);
                 // Its leader can rebuild it only after this survey.
                 case DAMAGED -> readNext();
                 default -> done.onFailure(error);
             }
         }));
+    }
+
+    /** A lost or outdated manifest is rebuilt only after this survey, so the segments must identify the store. */
+    private void searchSegments(Expectation expected) {
+        Optional<TopicPartition> lacking = Optional.of(expected.partition);
+        if (expected.minEndOffset == 0) {
+            done.onSuccess(lacking);
+            return;
+        }
+        context.objectsOf(expected.partition, expected.topicId).list(0, expected.minEndOffset, steps.then(listing -> {
+            if (listing.stream().anyMatch(object -> isLastUpload(object.key(), expected))) {
+                readNext();
+            } else {
+                done.onSuccess(lacking);
+            }
+        }, done::onFailure));
+    }
+
+    /** Whether an object completes an upload of the last expected record. An index is put after its batches. */
+    private boolean isLastUpload(String key, Expectation expected) {
+        SegmentName name = SegmentName.ofKey(key);
+        return name != null && key.endsWith(BucketLayout.INDEX_SUFFIX) && name.baseOffset() < expected.minEndOffset
+                && name.endOffset() >= expected.minEndOffset
+                && name.leaderEpoch() >= turnOffEpoch(expected.partition, expected.topicId);
+    }
+
+    private int turnOffEpoch(TopicPartition partition, Uuid topicId) {
+        return context.metadata.image().storage().turnOffEpoch(topicId, partition.partition());
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.tier;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.env.store.ObjectContent;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,7 @@ final class StoreCheck {
     private boolean isRunning;
     private long nextProbeNanos;
     private StoreIdentity.Match lastMatch = StoreIdentity.Match.CURRENT;
+    private @Nullable UnknownStamp unknownStamp;
     private int generation;
     private List<StoreStamp> stamps = List.of();
     private String problem = "";
@@ -122,6 +125,14 @@ final class StoreCheck {
         }
     }
 
+    void onMetadata(boolean hasNewIdentity) {
+        if (unknownStamp != null && hasNewIdentity) {
+            unknownStamp = new UnknownStamp(context.nowNanos());
+        } else if (unknownStamp != null) {
+            unknownStamp.onMetadata();
+        }
+    }
+
     void stop() {
         steps.stop();
     }
@@ -147,6 +158,9 @@ final class StoreCheck {
     private void onCompared(StoreIdentity.Match match) {
         if (lastMatch == StoreIdentity.Match.STORE_BEHIND && match != lastMatch) {
             generation++;
+        }
+        if (match != lastMatch) {
+            unknownStamp = match == StoreIdentity.Match.CLUSTER_BEHIND ? new UnknownStamp(context.nowNanos()) : null;
         }
         lastMatch = match;
         access = switch (match) {
@@ -196,8 +210,11 @@ final class StoreCheck {
             case STORE_BEHIND -> mismatch("it is " + (stamps.isEmpty() ? "not" : "an earlier copy of")
                     + " the cluster's store; mount the right one or copy its objects here, or continue without them"
                     + " by " + ADOPT);
-            case CLUSTER_BEHIND -> mismatch("it is newer than this cluster's metadata, so this cluster is a clone or"
-                    + " was restored; if no other cluster uses the store, run " + ADOPT);
+            case CLUSTER_BEHIND -> mismatch("it is newer than the metadata, "
+                    + (requireNonNull(unknownStamp).isOfAnotherHistory(context.nowNanos())
+                            ? "so this cluster is a clone or was restored; if no other cluster uses the store"
+                            : "which may lag on this broker; check the controllers, or after seedlog recover")
+                    + ", run " + ADOPT);
         }
     }
 
@@ -268,11 +285,15 @@ final class StoreCheck {
         fail(new StoreError(StoreError.Kind.REJECTED, context.store.url(), reason));
     }
 
-    /** A single failure is not reported: this broker's metadata may merely lag behind a new stamp. */
+    /** A single failure is not reported. A stamp whose record may be on its way is not logged. */
     private void fail(StoreError error) {
         problem = steps.isFailing() ? error.reason() : "";
         isRunning = false;
-        steps.retryQuietly(error, this::listStamps);
+        if (unknownStamp == null || unknownStamp.isOverdue(context.nowNanos())) {
+            steps.retryQuietly(error, this::listStamps);
+        } else {
+            steps.retry(this::listStamps);
+        }
         respond(false);
     }
 

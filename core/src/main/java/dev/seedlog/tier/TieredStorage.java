@@ -136,6 +136,7 @@ public final class TieredStorage {
     private void followStore(MetadataImage before, MetadataImage after) {
         boolean isStamped = !before.storage().store().equals(after.storage().store());
         boolean isAdopted = adoptionIn(after) != null && !Objects.equals(adoptionIn(before), adoptionIn(after));
+        context.check.onMetadata(isStamped);
         if (isStamped && isFirstShard()) {
             stamper.onIdentityChanged();
         } else if (isAdopted && isFirstShard()) {

@@ -6,6 +6,7 @@ import static dev.seedlog.sim.tier.TieredTopic.NAME;
 import static dev.seedlog.sim.tier.TieredTopic.PARTITION;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.client.admin.RecordCalls;
@@ -201,6 +202,31 @@ class WrongStoreTest {
         }
     }
 
+    /** Seed 488159510866: the check waited for the manifest, and its rebuild for the check. */
+    @Test
+    void aStoreWithoutAStampIsRecognizedByItsSegmentsIfAManifestIsLost() {
+        try (var t = TieredTopic.withoutStamp()) {
+            SimulatedNode broker = t.create().produce(15).awaitLocalStart(10).leader().stop();
+            t.store.delete(t.url(BucketLayout.MANIFEST));
+            broker.start().awaitServing();
+
+            t.produce(10).awaitLocalStart(20).expectReadsFrom(0);
+        }
+    }
+
+    @Test
+    void aBrokerWhoseMetadataLagsDoesNotReportAClone() {
+        try (var t = TieredTopic.on(2)) {
+            SimulatedNode lagging = t.cluster.node(2).isolateFrom(t.cluster.activeController());
+            t.cluster.awaitUntil(() -> t.status(lagging).problem().contains("it is newer"));
+            t.runFor(10_000);
+            assertFalse(t.status(lagging).problem().contains("clone"));
+
+            lagging.heal();
+            t.cluster.awaitUntil(() -> t.status(lagging).problem().isEmpty());
+        }
+    }
+
     @Test
     void aCloneDeletesNothingInTheStoreOfItsOriginal() {
         try (var t = TieredTopic.on(1)) {
@@ -208,6 +234,7 @@ class WrongStoreTest {
             t.store.write(LOCATION + "/" + BucketLayout.STAMPS + new StoreStamp(100, 1), new byte[1]);
 
             expectUnchanged(t, LOCATION, () -> assertTrue(t.cluster.call(TopicCalls.delete(NAME)).isOk()));
+            assertTrue(t.status(t.cluster.node(1)).problem().contains("this cluster is a clone"));
         }
     }
 

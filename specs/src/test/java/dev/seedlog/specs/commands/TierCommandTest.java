@@ -137,7 +137,7 @@ class TierCommandTest {
         try (ClusterDriver restored = tieringTo("newer")) {
             restored.awaitUntil("the check fails", () -> CommandRun.of(restored, "status").out().contains("read-only"),
                     () -> CommandRun.of(restored, "status").out());
-            assertHas("newer than this cluster's metadata", CommandRun.of(restored, "tier adopt").succeeds());
+            assertHas("newer than the metadata", CommandRun.of(restored, "tier adopt").succeeds());
             CommandRun.of(restored, "status").fails(ExitStatus.VIOLATION, "unhealthy");
 
             CommandRun.of(restored, "tier adopt --execute").succeeds();
