@@ -25,7 +25,7 @@ final class ProducerEntries {
     }
 
     /** Lets each of some producers write one record to each partition of the topics. */
-    static Void add(Cluster cluster, List<String> topics, int partitions, int producers) throws IOException {
+    static Void add(Cluster cluster, List<String> topics, int partitions, int producers) throws Exception {
         try (SocketChannel channel = Floor.connect(cluster.leaderOf(0))) {
             for (int producer = 0; producer < producers; producer++) {
                 for (String topic : topics) {
