@@ -124,6 +124,7 @@
                 <argument>transaction=${definitions.dir}/kafka-transaction-coordinator</argument>
                 <argument>raft=${definitions.dir}/kafka-raft</argument>
                 <argument>storage=${definitions.dir}/kafka-storage</argument>
+                <argument>extensions=${project.basedir}/src/main/definitions/extensions.json</argument>
               </arguments>
             </configuration>
           </execution>

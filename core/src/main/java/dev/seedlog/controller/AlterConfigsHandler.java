@@ -264,6 +264,7 @@ public final class AlterConfigsHandler {
                     : after.plus(change.getKey(), change.getValue());
         }
         schema.validate(validated, resource, after);
+        SeedlogFeature.requireForTiering(image, resource, after);
         changes.forEach((key, value) -> requireOneMinIsr(resource, key, value));
         requireSameRestoredOffsets(resource, after);
     }

@@ -16,6 +16,8 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.KafkaLogEndsField;
+import dev.seedlog.wire.extension.LogEndField;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse.DirectoryData;
@@ -24,6 +26,7 @@ import dev.seedlog.wire.message.AssignReplicasToDirsResponse.TopicData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,15 +62,19 @@ public final class AssignReplicasToDirsHandler {
     }
 
     Decision<MetadataRecord, AssignReplicasToDirsResponse> decide(AssignReplicasToDirsRequest request) {
-        StoreIdentity proposed =
-                request.directories().isEmpty() ? StoreIdentity.in(request.unknownTaggedFields()) : null;
-        if (!image.metadataVersion().hasDirectories() && proposed == null && !hasOnlyLogEnds(request)) {
+        StoreIdentity proposed = request.directories().isEmpty() ? StoreIdentity.in(request) : null;
+        KafkaLogEndsField ofKafka = request.directories().isEmpty() ? KafkaLogEndsField.in(request) : null;
+        if (!image.metadataVersion().hasDirectories() && proposed == null && ofKafka == null
+                && !hasOnlyLogEnds(request)) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION,
                     "The cluster's metadata.version has no directories.");
         }
         BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
         if (proposed != null && image.storage().store().canBecome(proposed)) {
             records.add(StorageRecords.of(proposed));
+        }
+        if (ofKafka != null) {
+            recoverWith(ofKafka);
         }
         List<DirectoryData> directories = new ArrayList<>();
         for (AssignReplicasToDirsRequest.DirectoryData directory : request.directories()) {
@@ -86,13 +93,26 @@ public final class AssignReplicasToDirsHandler {
         return Decision.splittable(records, AssignReplicasToDirsResponse.builder().directories(directories).build());
     }
 
+    private void recoverWith(KafkaLogEndsField reported) {
+        int broker = reported.brokerId();
+        BrokerEpochs.require(image.cluster(), broker, reported.brokerEpoch());
+        for (KafkaLogEndsField.Entry log : reported.logs()) {
+            TopicImage topic = image.topics().topic(log.topicId());
+            PartitionImage partition = topic == null ? null : topic.partition(log.partition());
+            if (partition != null && partition.replicas().containsInt(broker)) {
+                var logEnd = new ReplicaLogEnd(log.leaderEpoch(), log.lastEpoch(), log.endOffset(), 0, new TreeMap<>());
+                Optional.ofNullable(recover(requireNonNull(topic), log.partition(), broker, logEnd))
+                        .ifPresent(records::add);
+            }
+        }
+    }
+
     /** A recovered cluster compares its logs in every metadata version. */
     private static boolean hasOnlyLogEnds(AssignReplicasToDirsRequest request) {
         List<AssignReplicasToDirsRequest.PartitionData> partitions = request.directories().stream()
                 .flatMap(directory -> directory.topics().stream()).flatMap(topic -> topic.partitions().stream())
                 .toList();
-        return !partitions.isEmpty()
-                && partitions.stream().allMatch(each -> ReplicaLogEnd.in(each.unknownTaggedFields()).isPresent());
+        return !partitions.isEmpty() && partitions.stream().allMatch(each -> LogEndField.in(each) != null);
     }
 
     private ErrorCode assign(int broker, Uuid directory, Uuid topicId,
@@ -109,10 +129,10 @@ public final class AssignReplicasToDirsHandler {
         if (!partition.replicas().containsInt(broker)) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        Optional<ReplicaLogEnd> logEnd = ReplicaLogEnd.in(reported.unknownTaggedFields());
+        LogEndField logEnd = LogEndField.in(reported);
         MetadataRecord record = null;
-        if (logEnd.isPresent()) {
-            record = recover(topic, partitionId, broker, logEnd.get());
+        if (logEnd != null) {
+            record = recover(topic, partitionId, broker, ReplicaLogEnd.from(logEnd));
         } else if (partition.hasLeader() || !partition.isIncomplete(broker)) {
             // Without a leader, the replica must stay incomplete: it may still be the last known leader.
             record = changes.inDirectory(topic, partitionId, broker, directory);

@@ -11,6 +11,8 @@ import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.DirectoryEpochsField;
+import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
@@ -195,9 +197,11 @@ public final class BrokerHeartbeatHandler {
 
     private void storeDirectoryEpochs(BrokerHeartbeatRequest request, BrokerImage broker) {
         DirectoryEpochs stored = broker.directoryEpochs();
-        DirectoryEpochs raised = stored.raisedTo(DirectoryEpochs.in(request.unknownTaggedFields()), broker.logDirs());
+        DirectoryEpochs raised =
+                stored.raisedTo(DirectoryEpochs.from(DirectoryEpochsField.in(request)), broker.logDirs());
         if (!raised.equals(stored)) {
-            records.add(MetadataRecord.of(change(broker).unknownTaggedFields(raised.toFields()).build(), 0));
+            records.add(MetadataRecord
+                    .of(change(broker).unknownTaggedFields(Extension.fields(raised.toField())).build(), 0));
         }
     }
 

@@ -14,11 +14,14 @@ import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
-import dev.seedlog.metadata.ReplicaLimitField;
 import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.metadata.VersionRange;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.DirectoryEpochsField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.IntactSinceField;
+import dev.seedlog.wire.extension.ReplicaLimitField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import dev.seedlog.wire.message.BrokerRegistrationResponse;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
@@ -90,7 +93,7 @@ public final class BrokerRegistrationHandler {
                     ? changes.brokerRestarted(requireNonNull(existing), request.logDirs())
                     : changes.directoriesRestored(request.brokerId(), restored));
             records.addAll(new LogAdoption(image, changes, request.brokerId())
-                    .adopt(UnassignedLogs.in(request.unknownTaggedFields())));
+                    .adopt(UnassignedLogs.in(request)));
         }
         long epoch = sameProcess ? requireNonNull(existing).epoch()
                 : EpochJumps.brokerEpochAt(image.cluster(), at.nextOffset());
@@ -101,7 +104,7 @@ public final class BrokerRegistrationHandler {
                 .endPoints(endpoints(request))
                 .features(features)
                 .rack(request.rack())
-                .unknownTaggedFields(ReplicaLimitField.of(ReplicaLimitField.in(request.unknownTaggedFields())))
+                .unknownTaggedFields(Extension.fields(ReplicaLimitField.in(request)))
                 .fenced(!sameProcess || requireNonNull(existing).fenced())
                 .inControlledShutdown(sameProcess && requireNonNull(existing).inControlledShutdown());
         if (image.metadataVersion().hasDirectories()) {
@@ -120,25 +123,28 @@ public final class BrokerRegistrationHandler {
 
     /**
      * Whether the broker still has all data of its previous registration (KIP-966). The previous process may have died
-     * before it learned of its registration. Then the broker must read the metadata and retry, because only it knows
-     * whether data was lost since.
+     * before it learned of its registration. A Seedlog broker must then read the metadata and retry, because only it
+     * knows whether data was lost since. Kafka would repeat the same epoch for ever, so its shutdown counts as unclean.
      */
     private static boolean hasLostNothing(BrokerRegistrationRequest request, @Nullable BrokerImage existing) {
-        if (existing == null || request.previousBrokerEpoch() < 0) {
+        IntactSinceField intact = IntactSinceField.in(request);
+        long claimedEpoch = intact == null ? request.previousBrokerEpoch() : intact.brokerEpoch();
+        if (existing == null || claimedEpoch < 0) {
             return false;
         }
-        if (existing.epoch() != request.previousBrokerEpoch()) {
+        boolean isSeedlog = intact != null || DirectoryEpochsField.isIn(request);
+        if (existing.epoch() != claimedEpoch && isSeedlog) {
             throw new RejectedException(ErrorCode.STALE_BROKER_EPOCH, "Broker " + request.brokerId()
-                    + " was registered with epoch " + existing.epoch() + " since it had epoch "
-                    + request.previousBrokerEpoch() + ".");
+                    + " was registered with epoch " + existing.epoch() + " since it had epoch " + claimedEpoch + ".");
         }
-        return true;
+        return existing.epoch() == claimedEpoch;
     }
 
     private static List<Uuid> restoredDirectories(BrokerRegistrationRequest request, BrokerImage existing) {
         List<Uuid> restored =
-                new ArrayList<>(DirectoryEpochs.in(request.unknownTaggedFields()).behind(existing.directoryEpochs()));
-        DirectoryHistory.in(request.unknownTaggedFields()).stream().filter(history -> history.isOlderThan(existing))
+                new ArrayList<>(
+                        DirectoryEpochs.from(DirectoryEpochsField.in(request)).behind(existing.directoryEpochs()));
+        DirectoryHistory.in(request).stream().filter(history -> history.isOlderThan(existing))
                 .forEach(history -> restored.add(history.directory()));
         return restored;
     }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private final MutationQuotas mutations = new MutationQuotas();
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
     private Predicate<ClientInfo> isAdministrator = client -> true;
+    private Supplier<List<Integer>> otherVoters = List::of;
     private MetadataImage image = MetadataImage.EMPTY;
     private @Nullable MetadataImage beforeTransaction;
     private MetadataUsage usage = MetadataUsage.EMPTY;
@@ -275,6 +277,16 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     /** Sets the clients that may use the reserves of the budgets. Without this, all may. */
     public void reserveFor(Predicate<ClientInfo> administrators) {
         isAdministrator = administrators;
+    }
+
+    /** Sets the source of the other voters' node ids. Without this, there are none. */
+    public void shareQuorumWith(Supplier<List<Integer>> voters) {
+        otherVoters = voters;
+    }
+
+    @Override
+    public List<Integer> otherVoters() {
+        return otherVoters.get();
     }
 
     /** Sets how delegation tokens are created. Without this, they are disabled. */

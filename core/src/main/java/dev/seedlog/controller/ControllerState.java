@@ -3,6 +3,7 @@ package dev.seedlog.controller;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
+import java.util.List;
 
 /** The state and the settings of the controller, as the handlers of its APIs see them. */
 interface ControllerState {
@@ -18,6 +19,9 @@ interface ControllerState {
     RandomSource random();
 
     SupportedFeatures supported();
+
+    /** The node ids of the voters besides this controller. */
+    List<Integer> otherVoters();
 
     BrokerSessions sessions();
 

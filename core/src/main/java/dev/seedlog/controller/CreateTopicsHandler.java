@@ -130,6 +130,7 @@ public final class CreateTopicsHandler {
                     "Topic configs without a value: " + String.join(",", withoutValue));
         }
         schema.validate(image.configs(), ConfigResource.topic(topic.name()), configs);
+        SeedlogFeature.requireForTiering(image, ConfigResource.topic(topic.name()), configs);
         return configs;
     }
 

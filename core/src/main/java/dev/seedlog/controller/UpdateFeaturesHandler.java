@@ -42,9 +42,7 @@ public final class UpdateFeaturesHandler {
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<UpdateFeaturesRequest, UpdateFeaturesResponse> CALL =
             new SimpleControllerCall<>(Api.UPDATE_FEATURES, UpdateFeaturesRequest::read, UpdateFeaturesResponse::read,
-                    (call, request) -> new UpdateFeaturesHandler(call.controller().image(),
-                            call.controller().supported(), call.controller().settings().minInSyncReplicas())
-                            .decide(request, call.version()),
+                    (call, request) -> new UpdateFeaturesHandler(call.controller()).decide(request, call.version()),
                     rejection -> UpdateFeaturesResponse.builder().errorCode(rejection.error().code())
                             .errorMessage(rejection.message()).build(),
                     UpdateFeaturesResponse::errorCode);
@@ -72,11 +70,13 @@ public final class UpdateFeaturesHandler {
     private final MetadataImage image;
     private final SupportedFeatures supported;
     private final int minInSyncReplicas;
+    private final List<Integer> otherVoters;
 
-    UpdateFeaturesHandler(MetadataImage image, SupportedFeatures supported, int minInSyncReplicas) {
-        this.image = image;
-        this.supported = supported;
-        this.minInSyncReplicas = minInSyncReplicas;
+    UpdateFeaturesHandler(ControllerState controller) {
+        this.image = controller.image();
+        this.supported = controller.supported();
+        this.minInSyncReplicas = controller.settings().minInSyncReplicas();
+        this.otherVoters = controller.otherVoters();
     }
 
     Decision<MetadataRecord, UpdateFeaturesResponse> decide(UpdateFeaturesRequest request, short version) {
@@ -154,18 +154,26 @@ public final class UpdateFeaturesHandler {
     }
 
     private void checkSupport(FeatureUpdateKey update) {
-        checkSupport(update, "this controller", supported.range(update.feature()));
+        checkSupport(update, "this controller", supported.range(update.feature()), "");
         for (BrokerImage broker : image.cluster().brokers().values()) {
-            checkSupport(update, "broker " + broker.id(), broker.supported(update.feature()));
+            checkSupport(update, "broker " + broker.id(), broker.supported(update.feature()),
+                    "; start it with a release that has the level, or unregister it");
+        }
+        if (update.feature().equals(SupportedFeatures.SEEDLOG)) {
+            String problem = SeedlogFeature.problem(image, otherVoters, update.maxVersionLevel());
+            if (problem != null) {
+                throw rejected(update, problem);
+            }
+            return;
         }
         for (ControllerImage controller : image.cluster().controllers().values()) {
-            checkSupport(update, "controller " + controller.id(), controller.supported(update.feature()));
+            checkSupport(update, "controller " + controller.id(), controller.supported(update.feature()), "");
         }
     }
 
-    private static void checkSupport(FeatureUpdateKey update, String who, VersionRange range) {
+    private static void checkSupport(FeatureUpdateKey update, String who, VersionRange range, String remedy) {
         if (!range.contains(update.maxVersionLevel())) {
-            throw rejected(update, who + " has levels " + range);
+            throw rejected(update, who + " has levels " + range + remedy);
         }
     }
 

@@ -39,6 +39,13 @@ public final class BootstrapRecords {
         return checkpoint(features.version(), features.levels());
     }
 
+    /** The records of a cluster that is founded with an object store. It has no Kafka to go back to. */
+    public static List<MetadataRecord> withTiering(List<MetadataRecord> checkpoint) {
+        List<MetadataRecord> records = new ArrayList<>(checkpoint);
+        records.add(ImageSnapshot.feature(SupportedFeatures.SEEDLOG, (short) 1));
+        return records;
+    }
+
     /** The replacement for a missing {@code bootstrap.checkpoint}: the latest metadata version. */
     public static List<MetadataRecord> withoutCheckpoint() {
         return checkpoint(MetadataVersion.LATEST, TreePMap.empty());

@@ -1,13 +1,15 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.wire.extension.DirectoryEpochsField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.ReplicaLimitField;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerFeature;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,11 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return VersionRange.of(0, 0);
     }
 
+    /** Whether the process is known to be Seedlog. Earlier releases announce no feature, but send a tagged field. */
+    public boolean isSeedlog() {
+        return supported(SupportedFeatures.SEEDLOG).max() > 0 || DirectoryEpochsField.isIn(registration);
+    }
+
     /** The rack. */
     public @Nullable String rack() {
         return registration.rack();
@@ -92,12 +99,13 @@ public record BrokerImage(RegisterBrokerRecord registration) {
 
     /** The epochs of the log directories, from the broker's heartbeats. */
     public DirectoryEpochs directoryEpochs() {
-        return DirectoryEpochs.in(registration.unknownTaggedFields());
+        return DirectoryEpochs.from(DirectoryEpochsField.in(registration));
     }
 
     /** The number of replicas that the broker can hold; empty if it has not announced that. */
     public OptionalLong maxReplicas() {
-        return ReplicaLimitField.in(registration.unknownTaggedFields());
+        ReplicaLimitField limit = ReplicaLimitField.in(registration);
+        return limit == null || limit.maxReplicas() <= 0 ? OptionalLong.empty() : OptionalLong.of(limit.maxReplicas());
     }
 
     /** Whether a replica in this directory is available. */
@@ -130,10 +138,9 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         if (change.cordonedLogDirs() != null) {
             changed.cordonedLogDirs(change.cordonedLogDirs());
         }
-        DirectoryEpochs epochs = DirectoryEpochs.in(change.unknownTaggedFields());
-        if (!epochs.equals(DirectoryEpochs.NONE)) {
-            changed.unknownTaggedFields(
-                    Stream.concat(epochs.toFields().stream(), ReplicaLimitField.of(maxReplicas()).stream()).toList());
+        DirectoryEpochsField epochs = DirectoryEpochsField.in(change);
+        if (epochs != null) {
+            changed.unknownTaggedFields(Extension.fields(epochs, ReplicaLimitField.in(registration)));
         }
         return new BrokerImage(changed.build());
     }

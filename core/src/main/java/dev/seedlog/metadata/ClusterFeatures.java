@@ -20,8 +20,8 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
     public static final ClusterFeatures LATEST = byDefault(MetadataVersion.LATEST);
 
     private static final List<String> NAMES = List.of(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS,
-            SupportedFeatures.GROUP, SupportedFeatures.KRAFT, MetadataVersion.FEATURE, SupportedFeatures.SHARE,
-            SupportedFeatures.STREAMS, SupportedFeatures.TRANSACTION);
+            SupportedFeatures.GROUP, SupportedFeatures.KRAFT, MetadataVersion.FEATURE, SupportedFeatures.SEEDLOG,
+            SupportedFeatures.SHARE, SupportedFeatures.STREAMS, SupportedFeatures.TRANSACTION);
 
     /** The default features of a version. Later features, and those that are not implemented, have level 0. */
     public static ClusterFeatures byDefault(MetadataVersion version) {

@@ -1,6 +1,7 @@
 package dev.seedlog.metadata;
 
 import dev.seedlog.base.config.TopicConfigKeys;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -27,8 +28,19 @@ public record ConfigsImage(TreePMap<ConfigResource, TreePMap<String, String>> by
 
     /** Whether a topic has {@code remote.storage.enable}, for which brokers have no default. */
     public boolean isTiered(String topic) {
-        String value = value(ConfigResource.topic(topic), TopicConfigKeys.REMOTE_STORAGE_ENABLE.name());
+        return isTiered(of(ConfigResource.topic(topic)));
+    }
+
+    /** Whether a topic with these values of its own is tiered. */
+    public static boolean isTiered(Map<String, String> values) {
+        String value = values.get(TopicConfigKeys.REMOTE_STORAGE_ENABLE.name());
         return value != null && value.strip().equalsIgnoreCase("true");
+    }
+
+    /** Whether any topic is tiered. */
+    public boolean hasTieredTopic() {
+        return byResource.entrySet().stream()
+                .anyMatch(each -> each.getKey().type() == ConfigResource.TOPIC && isTiered(each.getValue()));
     }
 
     /** These configurations with another value; null deletes it. */

@@ -1,13 +1,12 @@
 package dev.seedlog.metadata;
 
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.wire.UnknownTaggedField;
-import java.nio.ByteBuffer;
+import dev.seedlog.wire.extension.DirectoryEpochsField;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The epochs of a broker's log directories, which rise while the broker runs. The broker sends them in a tagged field
@@ -24,33 +23,24 @@ public record DirectoryEpochs(SortedMap<Uuid, Long> byDirectory) {
     /** The epochs of no directory. */
     public static final DirectoryEpochs NONE = new DirectoryEpochs(new TreeMap<>());
 
-    /** Far above the tags that Kafka assigns, and above that of {@link DirectoryHistory}. */
-    private static final int TAG = 10_001;
-    private static final int ENTRY_BYTES = 3 * Long.BYTES;
-
     /** Copies the map. */
     public DirectoryEpochs {
         byDirectory = Collections.unmodifiableSortedMap(new TreeMap<>(byDirectory));
     }
 
-    /** The epochs among the tagged fields of a message, as far as they are well-formed. */
-    public static DirectoryEpochs in(List<UnknownTaggedField> fields) {
+    /** The epochs in a field; none if it is absent. */
+    public static DirectoryEpochs from(@Nullable DirectoryEpochsField field) {
         SortedMap<Uuid, Long> epochs = new TreeMap<>();
-        fields.stream().filter(field -> field.tag() == TAG).forEach(field -> {
-            ByteBuffer bytes = ByteBuffer.wrap(field.data().toByteArray());
-            while (bytes.remaining() >= ENTRY_BYTES) {
-                epochs.put(new Uuid(bytes.getLong(), bytes.getLong()), bytes.getLong());
-            }
-        });
+        if (field != null) {
+            field.directories().forEach(entry -> epochs.put(entry.id(), entry.epoch()));
+        }
         return new DirectoryEpochs(epochs);
     }
 
-    /** The tagged field, or none if there is no directory. */
-    public List<UnknownTaggedField> toFields() {
-        ByteBuffer bytes = ByteBuffer.allocate(ENTRY_BYTES * byDirectory.size());
-        byDirectory.forEach((id, epoch) -> bytes.putLong(id.mostSignificantBits()).putLong(id.leastSignificantBits())
-                .putLong(epoch));
-        return byDirectory.isEmpty() ? List.of() : List.of(new UnknownTaggedField(TAG, BufferSlice.of(bytes.array())));
+    /** The tagged field; null if there is no directory. */
+    public @Nullable DirectoryEpochsField toField() {
+        return byDirectory.isEmpty() ? null : new DirectoryEpochsField(byDirectory.entrySet().stream()
+                .map(entry -> new DirectoryEpochsField.Entry(entry.getKey(), entry.getValue())).toList());
     }
 
     /** The epoch of a directory; 0 if it is not known. */

@@ -1,11 +1,7 @@
 package dev.seedlog.metadata;
 
-import dev.seedlog.base.BufferSlice;
-import dev.seedlog.wire.UnknownTaggedField;
-import java.nio.ByteBuffer;
+import dev.seedlog.wire.extension.LogEndField;
 import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,36 +18,23 @@ import java.util.TreeMap;
 public record ReplicaLogEnd(int leaderEpoch, int lastEpoch, long endOffset, long highWatermark,
         SortedMap<Integer, Long> uncommittedEpochs) {
 
-    /** Far above the tags that Kafka assigns. */
-    private static final int TAG = 10_000;
-    private static final int FIXED_BYTES = 2 * Integer.BYTES + 2 * Long.BYTES;
-    private static final int EPOCH_BYTES = Integer.BYTES + Long.BYTES;
-
     /** Copies the map. */
     public ReplicaLogEnd {
         uncommittedEpochs = Collections.unmodifiableSortedMap(new TreeMap<>(uncommittedEpochs));
     }
 
-    /** The log end among the tagged fields of a partition, if any. */
-    public static Optional<ReplicaLogEnd> in(List<UnknownTaggedField> fields) {
-        return fields.stream().filter(field -> field.tag() == TAG && field.data().lengthBytes() >= FIXED_BYTES)
-                .map(field -> read(ByteBuffer.wrap(field.data().toByteArray()))).findFirst();
-    }
-
-    private static ReplicaLogEnd read(ByteBuffer bytes) {
+    /** The log end in a field. */
+    public static ReplicaLogEnd from(LogEndField field) {
         SortedMap<Integer, Long> epochs = new TreeMap<>();
-        for (int at = FIXED_BYTES; at + EPOCH_BYTES <= bytes.limit(); at += EPOCH_BYTES) {
-            epochs.put(bytes.getInt(at), bytes.getLong(at + Integer.BYTES));
-        }
-        return new ReplicaLogEnd(bytes.getInt(), bytes.getInt(), bytes.getLong(), bytes.getLong(), epochs);
+        field.uncommittedEpochs().forEach(entry -> epochs.put(entry.epoch(), entry.startOffset()));
+        return new ReplicaLogEnd(field.leaderEpoch(), field.lastEpoch(), field.endOffset(), field.highWatermark(),
+                epochs);
     }
 
     /** The tagged field. */
-    public UnknownTaggedField toField() {
-        ByteBuffer bytes = ByteBuffer.allocate(FIXED_BYTES + EPOCH_BYTES * uncommittedEpochs.size())
-                .putInt(leaderEpoch).putInt(lastEpoch).putLong(endOffset).putLong(highWatermark);
-        uncommittedEpochs.forEach((epoch, startOffset) -> bytes.putInt(epoch).putLong(startOffset));
-        return new UnknownTaggedField(TAG, BufferSlice.of(bytes.array()));
+    public LogEndField toField() {
+        return new LogEndField(leaderEpoch, lastEpoch, endOffset, highWatermark, uncommittedEpochs.entrySet().stream()
+                .map(entry -> new LogEndField.Entry(entry.getKey(), entry.getValue())).toList());
     }
 
     /**

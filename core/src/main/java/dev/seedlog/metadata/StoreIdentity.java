@@ -1,9 +1,9 @@
 package dev.seedlog.metadata;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.StoreIdentityField;
+import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +32,7 @@ public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved)
     /** The identity in a cluster that has not stamped a store yet. */
     public static final StoreIdentity NONE = new StoreIdentity("", StoreStamp.NONE, StoreStamp.NONE);
 
-    /** The tagged field of AssignReplicasToDirs in which a broker proposes the next identity. Kafka ignores it. */
-    private static final int TAG = 10_000;
-    private static final int MAX_TEXT_BYTES = 8_192;
+    private static final int MAX_TEXT_LENGTH = 8_192;
 
     /** The relation of a store to the cluster. */
     public enum Match {
@@ -78,15 +76,15 @@ public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved)
                 : !written.equals(reserved) && next.equals(confirm(next.url));
     }
 
-    /** The identity among the tagged fields of a request; null if there is none, or it is malformed. */
-    public static @Nullable StoreIdentity in(List<UnknownTaggedField> fields) {
-        return fields.stream().filter(field -> field.tag() == TAG && field.data().lengthBytes() <= MAX_TEXT_BYTES)
-                .findFirst().map(field -> parse(new String(field.data().toByteArray(), UTF_8))).orElse(null);
+    /** The identity that a broker proposes; null if the request has none, or it is malformed. */
+    public static @Nullable StoreIdentity in(AssignReplicasToDirsRequest request) {
+        StoreIdentityField field = StoreIdentityField.in(request);
+        return field == null || field.identity().length() > MAX_TEXT_LENGTH ? null : parse(field.identity());
     }
 
     /** The tagged fields of a request that proposes this identity. */
     public List<UnknownTaggedField> toFields() {
-        return List.of(new UnknownTaggedField(TAG, BufferSlice.of(toString().getBytes(UTF_8))));
+        return Extension.fields(new StoreIdentityField(toString()));
     }
 
     static @Nullable StoreIdentity parse(String text) {

@@ -21,13 +21,19 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
     public static final String SHARE = "share.version";
     /** Streams groups (KIP-1071). */
     public static final String STREAMS = "streams.version";
+    /**
+     * A node that supports level 1 understands Seedlog's extensions. A cluster that has finalized it may tier topics,
+     * and has no way back to Kafka.
+     */
+    public static final String SEEDLOG = "seedlog.version";
 
-    /** The features that this version of the code supports. A node rejects to start if its directory has others. */
+    /** The features that this version of the code supports. A node does not start if its directory has others. */
     public static final SupportedFeatures CURRENT = none()
             .with(MetadataVersion.FEATURE, MetadataVersion.LOWEST.level(), MetadataVersion.LATEST.level())
             .with(KRAFT, 0, 1)
             .with(GROUP, 0, 1)
             .with(STREAMS, 0, 1)
+            .with(SEEDLOG, 0, 1)
             .with(TRANSACTION, 0, 2)
             .with(ELIGIBLE_LEADER_REPLICAS, 0, 1);
 

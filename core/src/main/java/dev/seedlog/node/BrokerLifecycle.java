@@ -18,6 +18,7 @@ import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.message.BrokerRegistrationResponse;
@@ -273,7 +274,8 @@ public final class BrokerLifecycle {
             BrokerHeartbeatRequest request = BrokerHeartbeatRequest.builder().brokerId(brokerId)
                     .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong()).wantFence(!ready)
                     .wantShutDown(state == State.SHUTTING_DOWN).offlineLogDirs(offlineDirectories)
-                    .cordonedLogDirs(cordonedDirectories).unknownTaggedFields(directoryEpochs.toFields()).build();
+                    .cordonedLogDirs(cordonedDirectories)
+                    .unknownTaggedFields(Extension.fields(directoryEpochs.toField())).build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
                     new Receiver<BrokerHeartbeatResponse>() {
                         @Override

@@ -11,15 +11,16 @@ import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
-import dev.seedlog.metadata.ReplicaLimitField;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.metadata.UnassignedLogs;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.IntactSinceField;
+import dev.seedlog.wire.extension.ReplicaLimitField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegistrationRequest.Listener> listeners,
         @Nullable String rack, List<Uuid> logDirs, long previousBrokerEpoch, Evidence evidence, long maxReplicas) {
 
-    private static final short PLAINTEXT = 0;
     private static final long NO_EPOCH = -1;
 
     /** Copies the lists. */
@@ -48,16 +48,18 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     /**
-     * The content of Seedlog's tagged fields.
+     * The state in which the broker found its log directories.
      *
      * @param histories the processes that used the online log directories before this one
      * @param epochs the epochs of the online log directories
      * @param unassigned the logs that recovered metadata does not assign to the broker
+     * @param stoppedCleanly whether the online log directories were closed in the previous broker epoch
      */
-    public record Evidence(List<DirectoryHistory> histories, DirectoryEpochs epochs, UnassignedLogs unassigned) {
+    public record Evidence(List<DirectoryHistory> histories, DirectoryEpochs epochs, UnassignedLogs unassigned,
+            boolean stoppedCleanly) {
 
         /** Nothing is known about the directories. */
-        public static final Evidence NONE = new Evidence(List.of(), DirectoryEpochs.NONE, UnassignedLogs.NONE);
+        public static final Evidence NONE = new Evidence(List.of(), DirectoryEpochs.NONE, UnassignedLogs.NONE, false);
     }
 
     /**
@@ -71,17 +73,21 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         node.listeners().advertised().forEach((name, at) -> {
             if (!config.controllerListenerNames().contains(name)) {
                 endpoints.add(BrokerRegistrationRequest.Listener.builder().name(name).host(at.host()).port(at.port())
-                        .securityProtocol(PLAINTEXT).build());
+                        .securityProtocol(config.protocolOf(name).id()).build());
             }
         });
-        List<DirectoryHistory> histories = node.directories().data().stream().filter(each -> each.health().isOnline())
+        long previousEpoch = previousEpoch(node.directories().data(), metadata, config.nodeId());
+        List<LogDirectory> online = node.directories().data().stream().filter(each -> each.health().isOnline())
+                .toList();
+        List<DirectoryHistory> histories = online.stream()
                 .map(each -> new DirectoryHistory(each.requireDirectoryId(), each.durability().earlierProcesses()))
                 .toList();
         return new BrokerRegistration(config.nodeId(), node.directories().requireClusterId(), endpoints,
                 config.config().getString(BrokerConfigKeys.BROKER_RACK), replicas.directories().onlineIds(),
-                previousEpoch(node.directories().data(), metadata, config.nodeId()),
+                previousEpoch,
                 new Evidence(histories, DirectoryEpochTimer.epochsOf(node.directories().data()),
-                        UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId())),
+                        UnassignedLogFinder.find(node.directories().data(), metadata, config.nodeId()),
+                        online.stream().allMatch(each -> each.durability().wasStoppedAt(previousEpoch))),
                 NodeLimits.of(node.env(), config).replicas());
     }
 
@@ -178,15 +184,14 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         SupportedFeatures.CURRENT.ranges().forEach((name, range) -> features.add(
                 BrokerRegistrationRequest.Feature.builder().name(name).minSupportedVersion(range.min())
                         .maxSupportedVersion(range.max()).build()));
-        List<UnknownTaggedField> fields = new ArrayList<>();
-        if (!hasLostNothing()) {
-            fields.add(DirectoryHistory.toField(evidence.histories));
-        }
-        fields.addAll(evidence.epochs.toFields());
-        fields.addAll(evidence.unassigned.toFields());
-        fields.addAll(ReplicaLimitField.of(OptionalLong.of(maxReplicas)));
+        List<UnknownTaggedField> fields = Extension.fields(
+                hasLostNothing() ? new IntactSinceField(previousBrokerEpoch)
+                        : DirectoryHistory.toField(evidence.histories),
+                evidence.epochs.toField(), evidence.unassigned.toField(), new ReplicaLimitField(maxReplicas));
+        // Kafka's controller cannot tell a killed broker from its backup, so its field claims only a clean shutdown.
+        long cleanEpoch = evidence.stoppedCleanly ? previousBrokerEpoch : NO_EPOCH;
         return BrokerRegistrationRequest.builder().brokerId(brokerId).clusterId(clusterId)
                 .incarnationId(incarnationId).listeners(listeners).features(features).rack(rack).logDirs(logDirs)
-                .previousBrokerEpoch(previousBrokerEpoch).unknownTaggedFields(fields).build();
+                .previousBrokerEpoch(cleanEpoch).unknownTaggedFields(fields).build();
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.controller.NodeRegistrationHandler;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -40,20 +41,21 @@ public final class ControllerRegistration {
     private boolean stopped;
 
     /** Creates it without registering before the first metadata. */
-    public ControllerRegistration(ShardEnv env, ControllerGateway active, int nodeId, Endpoints endpoints) {
+    public ControllerRegistration(ShardEnv env, ControllerGateway active, NodeConfig config, Endpoints endpoints) {
         this.active = active;
         this.retry = env.timers().create("controller registration", this::ask);
         RandomSource random = env.random().fork("controller incarnation");
         List<ControllerRegistrationRequest.Listener> listeners = new ArrayList<>();
         for (Endpoints.Endpoint endpoint : endpoints.all()) {
             listeners.add(ControllerRegistrationRequest.Listener.builder().name(endpoint.listener())
-                    .host(endpoint.address().host()).port(endpoint.address().port()).build());
+                    .host(endpoint.address().host()).port(endpoint.address().port())
+                    .securityProtocol(config.protocolOf(endpoint.listener()).id()).build());
         }
         List<ControllerRegistrationRequest.Feature> features = new ArrayList<>();
         SupportedFeatures.CURRENT.ranges().forEach((name, range) -> features.add(
                 ControllerRegistrationRequest.Feature.builder().name(name).minSupportedVersion(range.min())
                         .maxSupportedVersion(range.max()).build()));
-        this.request = ControllerRegistrationRequest.builder().controllerId(nodeId)
+        this.request = ControllerRegistrationRequest.builder().controllerId(config.nodeId())
                 .incarnationId(new Uuid(random.nextLong(), random.nextLong())).listeners(listeners)
                 .features(features).build();
     }

@@ -133,7 +133,7 @@ final class ControllerRole {
                 new BrokerLoggers(logLevels, config.nodeId()), turns);
         ControllerApis.register(apis, admin, config, quorum, controller, watches, env.probes(), failures, memory);
         connections.serve();
-        registration = new ControllerRegistration(env, channels.lifecycle(), config.nodeId(), endpoints);
+        registration = new ControllerRegistration(env, channels.lifecycle(), config, endpoints);
     }
 
     /** Follows the committed metadata. */

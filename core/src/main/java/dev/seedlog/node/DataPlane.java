@@ -33,7 +33,7 @@ import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.config.ImageTopicConfigs;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.tier.TieredStorage;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import java.util.List;
 
 /** The partitions of a shard with their log directories, recovery, maintenance and replication. */
@@ -54,6 +54,7 @@ final class DataPlane {
     private final DirectoryMoves moves;
     private final BrokerConnections brokers;
     private final TransactionVerifier verifier;
+    private final KafkaLogEnds kafkaLogEnds;
 
     DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
             Codecs codecs, ShardControllerRequests controller, RejectedLogins rejectedLogins, Runnable onRecovered) {
@@ -87,6 +88,7 @@ final class DataPlane {
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
+        kafkaLogEnds = new KafkaLogEnds(env, config.nodeId(), metadata, brokers, controller);
     }
 
     /** An estimate of the memory that the replicas and their producer ids take. */
@@ -128,6 +130,7 @@ final class DataPlane {
         throttles.start(image);
         replicas.start(image);
         tasks.start();
+        kafkaLogEnds.schedule();
     }
 
     /** Applies a metadata change. */
@@ -138,6 +141,9 @@ final class DataPlane {
         throttles.apply(image, delta);
         replicas.apply(image, delta);
         tiers.onMetadata(delta);
+        if (!delta.partitions().isEmpty() || !delta.brokers().isEmpty()) {
+            kafkaLogEnds.schedule();
+        }
     }
 
     /** Applies dynamic configurations. */
@@ -197,6 +203,7 @@ final class DataPlane {
         turns.stop();
         tiers.stop();
         replicas.stop();
+        kafkaLogEnds.stop();
         brokers.close();
     }
 

@@ -10,6 +10,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerChannels;
 import dev.seedlog.log.directory.LogDirectory;
 import dev.seedlog.log.file.LogDirectoryOffline;
+import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.ControllerHost;
@@ -86,7 +87,8 @@ final class NodeQuorum {
         MetadataBootstrap.prepare(env, directory, node.codecs(),
                 InitialMetadata.atStart(config, settings, directory.requireDirectoryId(), credentials), first -> {
                     create(settings);
-                    ControllerHost controller = requireQuorum().addController(role.controller(first), lingerNanos());
+                    List<MetadataRecord> all = config.hasTieredStorage() ? BootstrapRecords.withTiering(first) : first;
+                    ControllerHost controller = requireQuorum().addController(role.controller(all), lingerNanos());
                     requireQuorum().start(hasPartitions());
                     role.start(requireQuorum(), controller, requireChannels(), settings.endpoints());
                     if (config.config().getBoolean(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE)) {

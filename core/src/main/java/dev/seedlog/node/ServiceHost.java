@@ -28,7 +28,7 @@ import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.server.shard.ShardMailbox;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -8,6 +8,7 @@ import dev.seedlog.metadata.ReplicaLogEnd;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest.DirectoryData;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest.PartitionData;
@@ -46,7 +47,7 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
         this.brokerEpoch = brokerEpoch;
         this.controller = controller;
         this.logEnds = new LogEndReports(env.timers(), (reports, reply) -> send(reports,
-                LogEndReports.Report::directory, report -> List.of(report.logEnd().toField()), reply));
+                LogEndReports.Report::directory, report -> Extension.fields(report.logEnd().toField()), reply));
     }
 
     @Override

@@ -118,6 +118,10 @@ final class IncompleteReplicas {
             reports.stopLogEnd(replica.id());
         }
         boolean isIncomplete = partition.isIncomplete(brokerId);
+        if (isIncomplete && partition.elr().containsInt(brokerId)) {
+            // Kafka's controller leaves it in the ELR, so only this directory keeps it from leading too early.
+            return partition.isLedByOtherThan(brokerId);
+        }
         if (isIncomplete ? partition.hasLeader() : replica.lossReport() != LossReport.DEFERRED) {
             reportDirectory(replica);
         }

@@ -13,7 +13,6 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.record.RecordWork;
-import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.wire.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -58,8 +57,8 @@ public final class OffsetSearch {
     }
 
     /** Begins to search the first visible record whose timestamp is not smaller. */
-    public void beginByTimestamp(PartitionLeader leader, long minTimestampMs, boolean committedOnly) {
-        begin(leader, committedOnly, false);
+    public void beginByTimestamp(PartitionLog searched, long minTimestampMs, long visibleEnd) {
+        begin(searched, visibleEnd, false);
         timestampMs = minTimestampMs;
         readOrEnd(log.tiers().batchByTimestamp(timestampMs, 0));
     }
@@ -68,16 +67,16 @@ public final class OffsetSearch {
      * Begins to search the first record with the largest timestamp. Nothing is found if it is not visible to the reader
      * yet. As in Kafka, it may be before the log start.
      */
-    public void beginByMaxTimestamp(PartitionLeader leader, boolean committedOnly) {
-        begin(leader, committedOnly, true);
+    public void beginByMaxTimestamp(PartitionLog searched, long visibleEnd) {
+        begin(searched, visibleEnd, true);
         BatchPosition largest = log.tiers().batchOfMaxTimestamp();
         timestampMs = largest == null ? -1 : largest.maxTimestampMs();
         readOrEnd(largest);
     }
 
-    private void begin(PartitionLeader leader, boolean committedOnly, boolean ofMaxTimestamp) {
-        log = leader.log();
-        bound = committedOnly ? log.lastStableOffset() : leader.highWatermark();
+    private void begin(PartitionLog searched, long visibleEnd, boolean ofMaxTimestamp) {
+        log = searched;
+        bound = visibleEnd;
         isOfMaxTimestamp = ofMaxTimestamp;
     }
 

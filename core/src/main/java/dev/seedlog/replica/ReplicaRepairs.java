@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Invariant: a replica gives up valid records only after the leader has sent them, and the controller has confirmed
  * that the replica is in neither the ISR nor the ELR. Until then it may be elected, and is better than an empty one.
+ *
+ * <p>Kafka's controller knows no resignation. A damaged leader then keeps leading, and a follower leaves the ISR by its
+ * lag. In place of the confirmation, a truncated replica counts as {@linkplain IncompleteReplicas incomplete}.
  */
 public final class ReplicaRepairs implements DamageListener {
 
@@ -71,6 +74,8 @@ public final class ReplicaRepairs implements DamageListener {
         /** The checks since the fetcher has deferred the repair. */
         private int deferredChecks;
         private boolean resigning;
+        /** The checks until an ISR member asks again, because Kafka's controller has rejected its resignation. */
+        private int checksUntilResignation;
     }
 
     /**
@@ -157,8 +162,9 @@ public final class ReplicaRepairs implements DamageListener {
         }
         boolean truncates = isRefetchable(log) && !replica.metadata().isr().containsInt(brokerId)
                 && hasRoomToRefetch(log);
-        if (!repair.resigning
-                && (truncates || !following.isRepairDeferred(log) && replica.shouldResign(brokerId, replicas))) {
+        repair.checksUntilResignation = Math.max(0, repair.checksUntilResignation - 1);
+        if (!repair.resigning && (truncates || repair.checksUntilResignation == 0 && !following.isRepairDeferred(log)
+                && replica.shouldResign(brokerId, replicas))) {
             resign(replica, repair, truncates);
         }
     }
@@ -215,8 +221,7 @@ public final class ReplicaRepairs implements DamageListener {
                         repair.resigning = false;
                         env.probes().report(LOG,
                                 new RepairEvent.Resigned(replica.name(), brokerId, state.leaderId(), state.isr()));
-                        if (truncates && changes == repair.changes && isRefetchable(replica.requireLog())
-                                && following.epochOf(replica.requireLog()) == partition.leaderEpoch()) {
+                        if (mayTruncate()) {
                             truncate(replica);
                         }
                     }
@@ -224,8 +229,28 @@ public final class ReplicaRepairs implements DamageListener {
                     @Override
                     public void rejected(ErrorCode error) {
                         repair.resigning = false;
+                        if (error != ErrorCode.INVALID_REQUEST) {
+                            return;
+                        }
+                        repair.checksUntilResignation = CHECKS_PER_RETRY;
+                        if (mayTruncate() && !replica.metadata().isr().containsInt(brokerId)) {
+                            truncateUnconfirmed(replica);
+                        }
+                    }
+
+                    private boolean mayTruncate() {
+                        return truncates && changes == repair.changes && isRefetchable(replica.requireLog())
+                                && following.epochOf(replica.requireLog()) == partition.leaderEpoch();
                     }
                 }));
+    }
+
+    private void truncateUnconfirmed(Replica replica) {
+        truncate(replica);
+        if (isUsable(replica.requireLog())) {
+            replica.requireLog().damage().addMissingEnd();
+            replicas.roles().update(replica);
+        }
     }
 
     private void truncate(Replica replica) {

@@ -20,7 +20,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryHistory;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.IntactSinceField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import dev.seedlog.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
@@ -110,6 +113,32 @@ class BrokerRegistrationHandlerTest {
         assertEquals(1, cluster.partition("orders", 0).leader());
     }
 
+    /** Kafka reads the epoch once, and would repeat it until its start fails. */
+    @Test
+    void anOutdatedEpochOfKafkaIsAnUncleanShutdown() {
+        cluster.brokers(2);
+        cluster.createOne(assigned("orders", on(0, 1)));
+        long before = cluster.image().cluster().broker(1).epoch();
+        afterRestart(1, true, ControllerFixture.directory(1));
+
+        cluster.respond(BrokerRegistrationHandler.CALL,
+                cluster.registration(1, 70).previousBrokerEpoch(before).build());
+
+        assertEquals(IntList.of(0), cluster.partition("orders", 0).isr());
+    }
+
+    @Test
+    void aHistoryWithoutKafkasProcessIsNoBackup() {
+        cluster.brokers(2);
+        cluster.createOne(assigned("orders", on(0, 1)));
+        var history = new DirectoryHistory(ControllerFixture.directory(1), List.of(new Uuid(7, 7)));
+
+        cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(1, 70)
+                .unknownTaggedFields(Extension.fields(DirectoryHistory.toField(List.of(history)))).build());
+
+        assertFalse(cluster.partition("orders", 0).isIncomplete(1));
+    }
+
     /** A process that was killed after its registration may not have stored its new epoch. */
     @Test
     void rejectsAnOutdatedPreviousBrokerEpoch() {
@@ -119,7 +148,9 @@ class BrokerRegistrationHandlerTest {
         afterRestart(1, true, ControllerFixture.directory(1));
         long epoch = cluster.image().cluster().broker(1).epoch();
         assertEquals(ErrorCode.STALE_BROKER_EPOCH, cluster.rejection(BrokerRegistrationHandler.CALL,
-                cluster.registration(1, 70).previousBrokerEpoch(before).build()).error());
+                cluster.registration(1, 70).unknownTaggedFields(Extension.fields(new IntactSinceField(before)))
+                        .build())
+                .error());
         cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(1, 70).previousBrokerEpoch(epoch).build());
 
         assertEquals(IntList.of(0, 1), cluster.partition("orders", 0).isr());

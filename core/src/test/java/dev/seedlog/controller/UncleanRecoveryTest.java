@@ -8,6 +8,8 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.KafkaLogEndsField;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest.DirectoryData;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest.PartitionData;
@@ -52,7 +54,8 @@ class UncleanRecoveryTest {
                 request.toBuilder().directories(List.of(DirectoryData.builder()
                         .id(partition().directoryOf(broker))
                         .topics(List.of(TopicData.builder().topicId(topic).partitions(
-                                List.of(PartitionData.builder().unknownTaggedFields(List.of(logEnd.toField())).build()))
+                                List.of(PartitionData.builder().unknownTaggedFields(Extension.fields(logEnd.toField()))
+                                        .build()))
                                 .build()))
                         .build())).build());
         return partition().leader();
@@ -63,6 +66,20 @@ class UncleanRecoveryTest {
         assertEquals(PartitionImage.NO_LEADER, report(0, -1, 0));
         assertEquals(PartitionImage.NO_LEADER, report(1, 3, 90));
         assertEquals(2, report(2, 4, 50));
+    }
+
+    @Test
+    void aKafkaReplicaWinsByTheReportOfAnotherBroker() {
+        report(0, 4, 10);
+        report(1, 4, 20);
+        var ofKafka = new KafkaLogEndsField(2, cluster.image().cluster().brokerEpoch(2),
+                List.of(new KafkaLogEndsField.Entry(topic, 0, partition().leaderEpoch(), 4, 50)));
+
+        cluster.respond(AssignReplicasToDirsHandler.CALL, AssignReplicasToDirsRequest.builder().brokerId(0)
+                .brokerEpoch(cluster.image().cluster().brokerEpoch(0)).unknownTaggedFields(Extension.fields(ofKafka))
+                .build());
+
+        assertEquals(2, partition().leader());
     }
 
     @Test

@@ -138,6 +138,28 @@ class UpdateFeaturesHandlerTest {
     }
 
     @Test
+    void theWayBackClosesOnlyWhenAllBrokersAndVotersAreSeedlog() {
+        FeatureUpdateKey raise = update(SupportedFeatures.SEEDLOG, 1, UPGRADE);
+        cluster.controller.shareQuorumWith(() -> List.of(7));
+        assertTrue(rejected(raise).contains("broker 0"));
+
+        for (int broker : List.of(0, 1)) {
+            BrokerRegistrationRequest kafka = cluster.registration(broker, 70).build();
+            cluster.respond(BrokerRegistrationHandler.CALL, kafka.toBuilder().features(List.of(kafka.features().get(0),
+                    BrokerRegistrationRequest.Feature.builder().name(SupportedFeatures.SEEDLOG)
+                            .maxSupportedVersion((short) 1).build()))
+                    .build());
+        }
+        assertTrue(rejected(raise).contains("voter 7"));
+
+        cluster.controller.shareQuorumWith(List::of);
+        set(raise);
+        assertTrue(rejected(update(SupportedFeatures.SEEDLOG, 0, UNSAFE)).contains("never lowered"));
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION,
+                cluster.rejection(BrokerRegistrationHandler.CALL, cluster.registration(0, 71).build()).error());
+    }
+
+    @Test
     void theQuorumsOwnVersionIsNotChangedHere() {
         rejected(update(SupportedFeatures.KRAFT, 1, UPGRADE));
     }

@@ -1,14 +1,10 @@
 package dev.seedlog.metadata;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.wire.UnknownTaggedField;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,49 +21,17 @@ class DirectoryEpochsTest {
         return new DirectoryEpochs(new TreeMap<>(byDirectory));
     }
 
-    /** The metadata log stores this field, so its tag and its layout must never change. */
-    @Test
-    void theFieldHasAnIdAndAnEpochForEachDirectory() {
-        List<UnknownTaggedField> fields = epochs(Map.of(SECOND, 8L, FIRST, 7L)).toFields();
-
-        assertEquals(1, fields.size());
-        assertEquals(10_001, fields.get(0).tag());
-        assertArrayEquals(HexFormat.of().parseHex("%016x".repeat(6).formatted(1, 2, 7, 3, 4, 8)),
-                fields.get(0).data().toByteArray());
-    }
-
     @Test
     void epochsAreReadAsTheyWereWritten() {
         DirectoryEpochs written = epochs(Map.of(FIRST, 1L, new Uuid(-1, Long.MIN_VALUE), Long.MAX_VALUE));
 
-        assertEquals(written, DirectoryEpochs.in(written.toFields()));
+        assertEquals(written, DirectoryEpochs.from(written.toField()));
     }
 
     @Test
     void noDirectoryNeedsNoField() {
-        assertEquals(List.of(), DirectoryEpochs.NONE.toFields());
-        assertEquals(DirectoryEpochs.NONE, DirectoryEpochs.in(List.of()));
-    }
-
-    @Test
-    void fieldsWithOtherTagsAreIgnored() {
-        UnknownTaggedField own = epochs(Map.of(FIRST, 7L)).toFields().get(0);
-        BufferSlice other = epochs(Map.of(SECOND, 8L)).toFields().get(0).data();
-
-        assertEquals(epochs(Map.of(FIRST, 7L)),
-                DirectoryEpochs.in(List.of(new UnknownTaggedField(own.tag() - 1, other), own)));
-    }
-
-    @Test
-    void aTruncatedEntryIsIgnored() {
-        UnknownTaggedField whole = epochs(Map.of(FIRST, 7L, SECOND, 8L)).toFields().get(0);
-        byte[] bytes = whole.data().toByteArray();
-        for (int length = 0; length < bytes.length; length++) {
-            var truncated = new UnknownTaggedField(whole.tag(), BufferSlice.of(Arrays.copyOf(bytes, length)));
-
-            assertEquals(length < bytes.length / 2 ? DirectoryEpochs.NONE : epochs(Map.of(FIRST, 7L)),
-                    DirectoryEpochs.in(List.of(truncated)), length + " bytes");
-        }
+        assertNull(DirectoryEpochs.NONE.toField());
+        assertEquals(DirectoryEpochs.NONE, DirectoryEpochs.from(null));
     }
 
     @Test

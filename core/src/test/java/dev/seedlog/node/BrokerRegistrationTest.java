@@ -2,12 +2,14 @@ package dev.seedlog.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.wire.extension.IntactSinceField;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,8 +25,14 @@ class BrokerRegistrationTest {
 
     @Test
     void aNewRegistrationReportsTheCurrentDataState() {
-        assertEquals(8, saying(5).again(saying(8)).request(Uuid.ZERO).previousBrokerEpoch());
-        assertEquals(-1, saying(5).again(saying(-1)).request(Uuid.ZERO).previousBrokerEpoch());
+        assertEquals(new IntactSinceField(8), IntactSinceField.in(saying(5).again(saying(8)).request(Uuid.ZERO)));
+        assertNull(IntactSinceField.in(saying(5).again(saying(-1)).request(Uuid.ZERO)));
+    }
+
+    /** Kafka's controller would believe the same claim of a broker that starts on a backup. */
+    @Test
+    void aKilledBrokerClaimsNoCleanShutdownInKafkasField() {
+        assertEquals(-1, saying(5).request(Uuid.ZERO).previousBrokerEpoch());
     }
 
     /** Its directories have all data since this registration, which already reported the loss. */

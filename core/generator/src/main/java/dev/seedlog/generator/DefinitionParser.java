@@ -42,8 +42,12 @@ final class DefinitionParser {
      * @throws DefinitionException if the definition is not what it should be
      */
     static @Nullable MessageDefinition parse(String file, String text) {
+        return new DefinitionParser(file, readJson(file, text)).message();
+    }
+
+    static JsonNode readJson(String file, String text) {
         try {
-            return new DefinitionParser(file, MAPPER.readTree(text)).message();
+            return MAPPER.readTree(text);
         } catch (JsonProcessingException e) {
             throw new DefinitionException(file, "is not JSON: " + e.getOriginalMessage(), e);
         }

@@ -20,7 +20,8 @@ public final class WireGenerator {
     }
 
     /**
-     * Takes the output directory, then for each set of definitions {@code name=directory}.
+     * Takes the output directory, then for each set of definitions {@code name=directory}. Seedlog's own
+     * tagged fields are {@code extensions=file}.
      *
      * @throws DefinitionException if a definition is wrong
      * @throws IOException if a directory cannot be read or written
@@ -35,7 +36,11 @@ public final class WireGenerator {
             if (parts.length != 2) {
                 throw new IllegalArgumentException("'" + arguments[i] + "' is not SET=DIRECTORY");
             }
-            generator.load(DefinitionSet.named(parts[0]), Path.of(parts[1]));
+            if (parts[0].equals("extensions")) {
+                generator.generateExtensions(Path.of(parts[1]));
+            } else {
+                generator.load(DefinitionSet.named(parts[0]), Path.of(parts[1]));
+            }
         }
         generator.generate();
     }
@@ -55,6 +60,12 @@ public final class WireGenerator {
             throw new DefinitionException(directory.toString(), "holds no definitions");
         }
         messages.put(set, loaded);
+    }
+
+    private void generateExtensions(Path file) throws IOException {
+        for (var extension : ExtensionDefinition.parseAll(file.getFileName().toString(), Files.readString(file))) {
+            output.put(ExtensionEmitter.PACKAGE, extension.name(), new ExtensionEmitter(extension).emit());
+        }
     }
 
     private void generate() {

@@ -177,8 +177,12 @@ public final class NodeConfig {
 
     /** The security protocol of connections to other brokers. */
     public SecurityProtocol interBrokerProtocol() {
-        return interBrokerListenerName.flatMap(
-                name -> listeners.stream().filter(listener -> listener.name().equals(name)).findFirst())
+        return interBrokerListenerName.map(this::protocolOf).orElse(SecurityProtocol.PLAINTEXT);
+    }
+
+    /** The security protocol of one of this node's listeners. */
+    public SecurityProtocol protocolOf(String listenerName) {
+        return listeners.stream().filter(listener -> listener.name().equals(listenerName)).findFirst()
                 .map(ListenerConfig::protocol).orElse(SecurityProtocol.PLAINTEXT);
     }
 

@@ -2,11 +2,13 @@ package dev.seedlog.client.admin;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.wire.Api;
-import dev.seedlog.wire.RejectedLoginsField;
-import dev.seedlog.wire.SetAsideField;
-import dev.seedlog.wire.ShortOfRoomField;
-import dev.seedlog.wire.StoreStatus;
-import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.LoginRejections;
+import dev.seedlog.wire.extension.RejectedLoginsField;
+import dev.seedlog.wire.extension.SetAsideField;
+import dev.seedlog.wire.extension.ShortOfRoomField;
+import dev.seedlog.wire.extension.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatusField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
@@ -15,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The admin calls that describe the brokers of a cluster (KIP-700). */
@@ -67,8 +68,8 @@ public final class ClusterCalls {
         return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker, version -> DescribeLogDirsRequest.builder()
                 .topics(List.of())
                 .unknownTaggedFields(version >= FIRST_LOG_DIRS_VERSION_WITH_TAGS
-                        ? ShortOfRoomField.appendTo(StoreStatus.NONE
-                                .appendTo(RejectedLoginsField.append(SetAsideField.of(0), new TreeMap<>())))
+                        ? Extension.fields(new SetAsideField(0), new RejectedLoginsField(""), new StoreStatusField(""),
+                                new ShortOfRoomField())
                         : List.of())
                 .build(), (body, version) -> {
                     DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
@@ -78,9 +79,10 @@ public final class ClusterCalls {
     }
 
     private static BrokerDetails detailsIn(DescribeLogDirsResponse response) {
-        List<UnknownTaggedField> fields = response.unknownTaggedFields();
-        return new BrokerDetails(SetAsideField.in(fields), RejectedLoginsField.in(fields), StoreStatus.in(fields),
-                response.results().stream().filter(result -> ShortOfRoomField.isIn(result.unknownTaggedFields()))
+        SetAsideField setAside = SetAsideField.in(response);
+        return new BrokerDetails(setAside == null ? OptionalLong.empty() : OptionalLong.of(setAside.sizeBytes()),
+                LoginRejections.in(response), StoreStatus.in(response),
+                response.results().stream().filter(ShortOfRoomField::isIn)
                         .map(DescribeLogDirsResponse.DescribeLogDirsResult::logDir).toList());
     }
 }

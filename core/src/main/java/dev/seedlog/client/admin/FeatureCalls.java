@@ -29,7 +29,16 @@ public final class FeatureCalls {
 
     /** Sets the level of a feature. */
     public static AdminCall<Void> update(String feature, short level, Change change) {
-        UpdateFeaturesRequest request = UpdateFeaturesRequest.builder().timeoutMs(TIMEOUT_MS)
+        return update(feature, level, change, false);
+    }
+
+    /** Fails if the upgrade of a feature would, and changes nothing. */
+    public static AdminCall<Void> validateUpgrade(String feature, short level) {
+        return update(feature, level, Change.UPGRADE, true);
+    }
+
+    private static AdminCall<Void> update(String feature, short level, Change change, boolean validateOnly) {
+        UpdateFeaturesRequest request = UpdateFeaturesRequest.builder().timeoutMs(TIMEOUT_MS).validateOnly(validateOnly)
                 .featureUpdates(List.of(FeatureUpdateKey.builder().feature(feature).maxVersionLevel(level)
                         .upgradeType(change.code()).build()))
                 .build();

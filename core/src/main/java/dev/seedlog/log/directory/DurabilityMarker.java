@@ -86,6 +86,11 @@ public final class DurabilityMarker {
         return kept.hasAllDataSince(incarnation, brokerEpoch);
     }
 
+    /** Whether a broker with this epoch shut down cleanly, and the directory has lost nothing since. */
+    public boolean wasStoppedAt(long brokerEpoch) {
+        return brokerEpoch >= 0 && kept.stoppedAtBrokerEpoch() == brokerEpoch;
+    }
+
     /**
      * Whether the machine may have been booted since Seedlog last registered with this directory. False for a directory
      * that only Kafka has used, because it is not known.

@@ -7,10 +7,12 @@ import dev.seedlog.base.MemoryRegion;
 import dev.seedlog.log.EpochEnd;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.segment.AbortedTransaction;
-import dev.seedlog.replica.served.GapsField;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
+import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.GapsField;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class FetchedPartition {
 
     private static final long UNKNOWN = -1;
+    private static final List<UnknownTaggedField> NO_GAPS = Extension.fields(new GapsField(0));
 
     private SessionPartition requested;
     private @Nullable ServedPartition served;
@@ -36,7 +39,7 @@ public final class FetchedPartition {
     private long highWatermark = UNKNOWN;
     private long lastStableOffset = UNKNOWN;
     private long logStartOffset = UNKNOWN;
-    private long gapsBelow;
+    private long gapsBelow = UNKNOWN;
 
     /** A partition with an error, or, with {@link ErrorCode#NONE}, one that has not been read yet. */
     FetchedPartition(SessionPartition requested, ErrorCode error) {
@@ -128,7 +131,7 @@ public final class FetchedPartition {
         aborted = newAborted;
     }
 
-    /** Tells a follower that the records may have gaps below this offset. */
+    /** Tells a follower that the records may have gaps below this offset, and no others. */
     void allowGapsBelow(long offset) {
         gapsBelow = offset;
     }
@@ -234,8 +237,8 @@ public final class FetchedPartition {
             data.divergingEpoch(FetchResponse.EpochEndOffset.builder().epoch(diverging.epoch())
                     .endOffset(diverging.endOffset()).build());
         }
-        if (gapsBelow > 0) {
-            data.unknownTaggedFields(List.of(GapsField.of(gapsBelow)));
+        if (gapsBelow != UNKNOWN) {
+            data.unknownTaggedFields(gapsBelow == 0 ? NO_GAPS : Extension.fields(new GapsField(gapsBelow)));
         }
         return data.build();
     }

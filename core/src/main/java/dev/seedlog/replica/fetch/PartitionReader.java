@@ -21,8 +21,8 @@ import dev.seedlog.replica.follower.PartitionFollower;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
 import dev.seedlog.replica.metrics.TopicMeter;
+import dev.seedlog.replica.served.FollowerShortage;
 import dev.seedlog.replica.served.ServedPartition;
-import dev.seedlog.replica.served.ShortageField;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
@@ -259,7 +259,7 @@ public final class PartitionReader {
                 FetchRequest.FetchPartition wanted = partition.requested().wanted();
                 PartitionLeader leader = (PartitionLeader) partition.requireServed();
                 try {
-                    leader.room().onFetch(reader.brokerId(), ShortageField.in(wanted.unknownTaggedFields()));
+                    leader.room().onFetch(reader.brokerId(), FollowerShortage.directoryIn(wanted));
                     leader.followerFetched(reader.brokerId(), reader.brokerEpoch(), wanted.fetchOffset(),
                             wanted.logStartOffset());
                 } catch (RuntimeException | StackOverflowError e) {
@@ -371,8 +371,8 @@ public final class PartitionReader {
             return leader.readNothing(offset);
         }
         // Only versions with tagged fields have a broker epoch.
-        if (offset < leader.log().gapsBelow() && reader.brokerEpoch() >= 0) {
-            partition.allowGapsBelow(leader.log().gapsBelow());
+        if (reader.brokerEpoch() >= 0) {
+            partition.allowGapsBelow(offset < leader.log().gapsBelow() ? leader.log().gapsBelow() : 0);
         }
         return leader.readForFollower(offset, maxBytes, minOneBatch);
     }

@@ -2,8 +2,8 @@ package dev.seedlog.replica.fetch;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.replica.served.FollowerShortage;
 import dev.seedlog.replica.served.ServedPartition;
-import dev.seedlog.replica.served.ShortageField;
 import dev.seedlog.replica.served.Waiter;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.message.FetchRequest;
@@ -58,8 +58,7 @@ public final class SessionPartition {
     final void want(FetchRequest.FetchPartition newWanted) {
         // A session is charged a fixed size for each partition, and a client can make unknown fields large.
         wanted = newWanted.unknownTaggedFields().isEmpty() ? newWanted
-                : newWanted.toBuilder().unknownTaggedFields(ShortageField.retain(newWanted.unknownTaggedFields()))
-                        .build();
+                : newWanted.toBuilder().unknownTaggedFields(FollowerShortage.retain(newWanted)).build();
         if (sendsOffsets()) {
             recordResponse(newWanted.highWatermark(), newWanted.logStartOffset());
         }

@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class FollowedPartition {
 
+    /** Kafka does not say where its log has gaps. Any gap is accepted then, and a compacted log is repaired whole. */
+    static final long GAPS_UNKNOWN = Long.MAX_VALUE;
+
     private static final Logger LOG = LoggerFactory.getLogger(FollowedPartition.class);
     private static final long UNKNOWN = -1;
 
@@ -208,7 +211,7 @@ public final class FollowedPartition {
      * Queues fetched batches, which the end of the turn writes. {@link #setLeaderOffsets} has the offsets of
      * the same response.
      *
-     * @param leaderGapsBelow the offset below which the leader's log has gaps for a reason
+     * @param leaderGapsBelow the offset below which the leader's log has gaps for a reason, or {@link #GAPS_UNKNOWN}
      * @return the reason why the response is rejected; otherwise null
      */
     @Nullable String append(BufferSlice records, long leaderGapsBelow) {
@@ -223,7 +226,8 @@ public final class FollowedPartition {
         } else if (valid.gapsBelow() > log.gapsBelow()) {
             // Otherwise the next start would take the gap for a loss.
             become(PartitionFetchState.ALLOWING_GAPS);
-            log.allowGapsBelow(leaderGapsBelow);
+            log.allowGapsBelow(leaderGapsBelow != GAPS_UNKNOWN ? leaderGapsBelow
+                    : Math.max(valid.gapsBelow(), leaderHighWatermark));
         } else if (valid.lengthBytes() > 0) {
             String problem = appendWhole(batches);
             if (problem == null && valid.gapsBelow() > 0 && !log.config().compacts()) {

@@ -5,7 +5,7 @@ import dev.seedlog.log.RemoteLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.producer.ProducerSnapshot;
-import dev.seedlog.replica.served.ProducersField;
+import dev.seedlog.replica.served.LocalStartProducers;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireFormatException;
@@ -129,7 +129,7 @@ final class OffsetLocator {
         long offset = response.offset();
         long end = partition.log().logEndOffset();
         if (timestamp == EARLIEST_LOCAL) {
-            takeLocalStart(partition, offset, ProducersField.in(response.unknownTaggedFields(), offset));
+            takeLocalStart(partition, offset, LocalStartProducers.in(response));
         } else if (timestamp == LATEST && offset >= 0 && offset < end) {
             partition.truncateTo(offset);
             listener.onLocated(partition);

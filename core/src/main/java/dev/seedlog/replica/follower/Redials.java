@@ -1,7 +1,7 @@
 package dev.seedlog.replica.follower;
 
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.replica.served.OtherShardField;
+import dev.seedlog.wire.extension.OtherShardField;
 import dev.seedlog.wire.message.FetchResponse;
 
 /**
@@ -23,7 +23,7 @@ final class Redials {
     }
 
     void onResponse(FetchResponse response) {
-        fetches = OtherShardField.isIn(response.unknownTaggedFields()) ? fetches + 1 : 0;
+        fetches = OtherShardField.isIn(response) ? fetches + 1 : 0;
     }
 
     /** Whether to connect again before the next fetch. Chance keeps fetchers from taking the same turns for ever. */

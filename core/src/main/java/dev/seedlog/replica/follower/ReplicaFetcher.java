@@ -13,12 +13,12 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metric.Meter;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
-import dev.seedlog.replica.served.GapsField;
 import dev.seedlog.replica.throttle.ReplicationThrottle;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.extension.GapsField;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.FetchRequest;
@@ -309,7 +309,7 @@ final class ReplicaFetcher {
             return;
         }
         if (data.records() instanceof Payload.Bytes bytes && bytes.sizeBytes() > 0) {
-            String problem = partition.append(bytes.slice(), GapsField.in(data.unknownTaggedFields()));
+            String problem = partition.append(bytes.slice(), gapsBelow(data));
             if (problem != null) {
                 env.probes().report(LOG,
                         new ReplicaEvent.RejectedFetch(partition.log().partition(), partition.leaderEpoch(), problem));
@@ -320,9 +320,14 @@ final class ReplicaFetcher {
             metrics.fetched(partition.log().partition(), bytes.sizeBytes());
             fetchedBytes.mark(bytes.sizeBytes());
         } else if (partition.repair().isActive()) {
-            partition.append(BufferSlice.EMPTY, 0);
+            partition.append(BufferSlice.EMPTY, gapsBelow(data));
         }
         touched.add(partition);
+    }
+
+    private static long gapsBelow(FetchResponse.PartitionData data) {
+        GapsField gaps = GapsField.in(data);
+        return gaps == null ? FollowedPartition.GAPS_UNKNOWN : gaps.belowOffset();
     }
 
     private void fail(FollowedPartition partition, ErrorCode error) {

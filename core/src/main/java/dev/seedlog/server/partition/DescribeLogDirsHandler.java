@@ -8,12 +8,14 @@ import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.RejectedLoginsField;
-import dev.seedlog.wire.SetAsideField;
-import dev.seedlog.wire.ShortOfRoomField;
-import dev.seedlog.wire.StoreStatus;
-import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.LoginRejections;
+import dev.seedlog.wire.extension.RejectedLoginsField;
+import dev.seedlog.wire.extension.SetAsideField;
+import dev.seedlog.wire.extension.ShortOfRoomField;
+import dev.seedlog.wire.extension.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatusField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.util.ArrayList;
@@ -56,15 +58,17 @@ public final class DescribeLogDirsHandler {
         for (LogStore directory : replicas.directories().all()) {
             results.add(describe(directory, request));
         }
-        List<UnknownTaggedField> fields = SetAsideField.in(request.unknownTaggedFields()).isPresent()
-                ? SetAsideField.of(setAsideBytes.getAsLong()) : List.of();
-        if (RejectedLoginsField.isIn(request.unknownTaggedFields())) {
-            fields = RejectedLoginsField.append(fields, rejectedLogins.get());
-        }
-        if (StoreStatus.isIn(request.unknownTaggedFields())) {
-            fields = store.get().appendTo(fields);
-        }
-        context.respond(DescribeLogDirsResponse.builder().results(results).unknownTaggedFields(fields).build());
+        context.respond(response(request, results, setAsideBytes, rejectedLogins, store));
+    }
+
+    /** The response, with the extensions that the request asks for. */
+    static DescribeLogDirsResponse response(DescribeLogDirsRequest request,
+            List<DescribeLogDirsResponse.DescribeLogDirsResult> results, LongSupplier setAsideBytes,
+            Supplier<Map<String, String>> rejectedLogins, Supplier<StoreStatus> store) {
+        return DescribeLogDirsResponse.builder().results(results).unknownTaggedFields(Extension.fields(
+                SetAsideField.isIn(request) ? new SetAsideField(setAsideBytes.getAsLong()) : null,
+                RejectedLoginsField.isIn(request) ? LoginRejections.toField(rejectedLogins.get()) : null,
+                StoreStatusField.isIn(request) ? store.get().toField() : null)).build();
     }
 
     private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,
@@ -75,8 +79,8 @@ public final class DescribeLogDirsHandler {
             return result.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).build();
         }
         result.isCordoned(replicas.directories().isCordoned(directory));
-        if (directory.space().isShort() && ShortOfRoomField.isIn(request.unknownTaggedFields())) {
-            result.unknownTaggedFields(ShortOfRoomField.appendTo(List.of()));
+        if (directory.space().isShort() && ShortOfRoomField.isIn(request)) {
+            result.unknownTaggedFields(Extension.fields(new ShortOfRoomField()));
         }
         Map<String, List<DescribeLogDirsResponse.DescribeLogDirsPartition>> byTopic = new LinkedHashMap<>();
         for (Replica replica : replicas.all()) {

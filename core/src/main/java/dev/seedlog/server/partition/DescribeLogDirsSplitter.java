@@ -4,10 +4,9 @@ import dev.seedlog.server.pipeline.Parts;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import dev.seedlog.server.pipeline.Splitter;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.RejectedLoginsField;
-import dev.seedlog.wire.SetAsideField;
-import dev.seedlog.wire.StoreStatus;
-import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.LoginRejections;
+import dev.seedlog.wire.extension.SetAsideField;
+import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import dev.seedlog.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
@@ -18,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Splits DescribeLogDirs: every shard returns its logs in each directory. */
@@ -37,20 +37,13 @@ final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, 
                 byPath.merge(result.logDir(), result, DescribeLogDirsSplitter::both);
             }
         }
-        List<UnknownTaggedField> fields = responses.stream()
-                .flatMapToLong(response -> SetAsideField.in(response.unknownTaggedFields()).stream()).boxed()
-                .reduce(Long::sum).map(SetAsideField::of).orElse(List.of());
-        if (RejectedLoginsField.isIn(request.unknownTaggedFields())) {
-            Map<String, String> reasons = new TreeMap<>();
-            responses.forEach(response -> reasons.putAll(RejectedLoginsField.in(response.unknownTaggedFields())));
-            fields = RejectedLoginsField.append(fields, reasons);
-        }
-        if (StoreStatus.isIn(request.unknownTaggedFields())) {
-            fields = responses.stream().map(response -> StoreStatus.in(response.unknownTaggedFields()))
-                    .reduce(StoreStatus.NONE, StoreStatus::plus).appendTo(fields);
-        }
-        return DescribeLogDirsResponse.builder().results(new ArrayList<>(byPath.values())).unknownTaggedFields(fields)
-                .build();
+        Map<String, String> rejectedLogins = new TreeMap<>();
+        responses.forEach(response -> rejectedLogins.putAll(LoginRejections.in(response)));
+        return DescribeLogDirsHandler.response(request, new ArrayList<>(byPath.values()),
+                () -> responses.stream().map(SetAsideField::in).filter(Objects::nonNull)
+                        .mapToLong(SetAsideField::sizeBytes).sum(),
+                () -> rejectedLogins,
+                () -> responses.stream().map(StoreStatus::in).reduce(StoreStatus.NONE, StoreStatus::plus));
     }
 
     private static DescribeLogDirsResult both(DescribeLogDirsResult one, DescribeLogDirsResult other) {

@@ -14,7 +14,6 @@ import dev.seedlog.replica.fetch.FetchedPartition;
 import dev.seedlog.replica.fetch.OtherShards;
 import dev.seedlog.replica.fetch.PartitionReader;
 import dev.seedlog.replica.fetch.PendingFetch;
-import dev.seedlog.replica.served.OtherShardField;
 import dev.seedlog.request.Principal;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
@@ -23,6 +22,8 @@ import dev.seedlog.server.quota.LimitedClient;
 import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.OtherShardField;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import java.util.ArrayList;
@@ -92,7 +93,8 @@ public final class FetchHandler {
                         // Only versions with tagged fields have a broker epoch.
                         boolean isMisplaced = reader.brokerEpoch() >= 0 && session.isOfOneOtherShard();
                         context.respond(response(context, sessionId, found)
-                                .unknownTaggedFields(isMisplaced ? OtherShardField.FIELDS : List.of()).build());
+                                .unknownTaggedFields(isMisplaced ? Extension.fields(new OtherShardField()) : List.of())
+                                .build());
                     }
 
                     @Override

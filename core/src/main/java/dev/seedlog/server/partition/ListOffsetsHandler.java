@@ -8,9 +8,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.RemoteLog;
-import dev.seedlog.log.TieredLog;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.metadata.AclOperation;
@@ -26,7 +24,7 @@ import dev.seedlog.replica.PartitionLookup;
 import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.replica.leader.TurnBudget.Progress;
-import dev.seedlog.replica.served.ProducersField;
+import dev.seedlog.replica.served.LocalStartProducers;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
@@ -50,13 +48,18 @@ import org.jspecify.annotations.Nullable;
  * the last uploaded one (KIP-1005) and the first one that is not uploaded (KIP-1023). Version 10 has a timeout for
  * searches in an object store (KIP-1075).
  */
-final class ListOffsetsHandler {
+public final class ListOffsetsHandler {
 
-    private static final long LATEST = -1;
-    private static final long EARLIEST = -2;
-    private static final long MAX_TIMESTAMP = -3;
-    private static final long EARLIEST_LOCAL = -4;
-    private static final long LATEST_TIERED = -5;
+    /** The timestamp that asks for the end of the log. */
+    public static final long LATEST = -1;
+    /** The timestamp that asks for the record with the highest one. */
+    public static final long MAX_TIMESTAMP = -3;
+    /** The replica id with which a tool asks any replica about its own log, including uncommitted records. */
+    public static final int DEBUGGING_REPLICA_ID = -2;
+
+    static final long EARLIEST = -2;
+    static final long EARLIEST_LOCAL = -4;
+    static final long LATEST_TIERED = -5;
     /** The first versions with the special timestamps -3, -4, -5 and -6. The last two belong to tiered storage. */
     private static final List<Integer> FIRST_VERSIONS = List.of(7, 8, 9, 11);
     private static final byte READ_COMMITTED = 1;
@@ -109,7 +112,7 @@ final class ListOffsetsHandler {
         private int partitionIndex;
         private @Nullable StoreWait storeWait;
         /** The leader whose search takes several turns. */
-        private @Nullable PartitionLeader inSlices;
+        private @Nullable ListedLog inSlices;
         /** Whether the end offset was known when the search began. */
         private boolean wasEndKnown;
         @LateInit
@@ -227,16 +230,21 @@ final class ListOffsetsHandler {
                 return respond(asked, ErrorCode.UNSUPPORTED_VERSION, OffsetFound.NOTHING, version);
             }
             PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
-            ErrorCode error = result.error();
+            ListedLog own = request.replicaId() == DEBUGGING_REPLICA_ID ? ListedLog.of(result.replica()) : null;
+            ErrorCode error = own != null ? ErrorCode.NONE : result.error();
             if (error == ErrorCode.NONE) {
                 error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(),
-                        result.requireLeader().leaderEpoch());
+                        own != null ? own.leaderEpoch() : result.requireLeader().leaderEpoch());
             }
             if (error != ErrorCode.NONE) {
                 return respond(asked, error, OffsetFound.NOTHING, version);
             }
             try {
-                return list(result.requireLeader(), asked, with);
+                if (own == null) {
+                    return list(result.requireLeader(), asked, with);
+                }
+                OffsetFound offset = find(own, own.log().logEndOffset(), asked.timestamp(), with);
+                return offset == null ? null : respond(asked, ErrorCode.NONE, offset, version);
             } catch (BadBatchException e) {
                 return respond(asked, e.error().errorCode(), OffsetFound.NOTHING, version);
             } catch (LogDirectoryOffline | CorruptFileException | DiskException e) {
@@ -252,14 +260,17 @@ final class ListOffsetsHandler {
                 return respond(asked, ErrorCode.NONE,
                         new OffsetFound(leader.log().logEndOffset(), NOTHING, leader.leaderEpoch()), version);
             }
+            ListedLog source = new ListedLog(leader.log(), leader.leaderEpoch());
+            long end = request.isolationLevel() == READ_COMMITTED ? leader.log().lastStableOffset()
+                    : leader.highWatermark();
             if (request.replicaId() >= 0 && asked.timestamp() == EARLIEST_LOCAL && named.size() == 1) {
-                return respond(asked, ErrorCode.NONE, requireNonNull(find(leader, EARLIEST_LOCAL, with)), version)
-                        .toBuilder().unknownTaggedFields(ProducersField.of(leader.log())).build();
+                return respond(asked, ErrorCode.NONE, requireNonNull(find(source, end, EARLIEST_LOCAL, with)), version)
+                        .toBuilder().unknownTaggedFields(LocalStartProducers.of(leader.log())).build();
             }
-            if (inSlices != leader) {
+            if (!source.equals(inSlices)) {
                 wasEndKnown = leader.isEndOffsetKnown();
             }
-            OffsetFound offset = find(leader, asked.timestamp(), with);
+            OffsetFound offset = find(source, end, asked.timestamp(), with);
             if (offset == null) {
                 return null;
             }
@@ -268,47 +279,22 @@ final class ListOffsetsHandler {
                     : respond(asked, ErrorCode.NONE, offset, version);
         }
 
-        private @Nullable OffsetFound find(PartitionLeader leader, long timestamp, OffsetSearch with) {
-            boolean committedOnly = request.isolationLevel() == READ_COMMITTED;
+        private @Nullable OffsetFound find(ListedLog source, long visibleEnd, long timestamp, OffsetSearch with) {
             if (timestamp == LATEST) {
-                long end = committedOnly ? leader.log().lastStableOffset() : leader.highWatermark();
-                return new OffsetFound(end, NOTHING, leader.leaderEpoch());
+                return new OffsetFound(visibleEnd, NOTHING, source.leaderEpoch());
             } else if (!isByTimestamp(timestamp)) {
-                long offset = boundary(leader.log(), timestamp, request.replicaId() >= 0);
+                long offset = source.boundary(timestamp, request.replicaId() >= 0);
                 return offset < 0 ? OffsetFound.NOTHING
-                        : new OffsetFound(offset, NOTHING, leader.log().tiers().epochs().epochOf(offset));
+                        : new OffsetFound(offset, NOTHING, source.epochOf(offset));
             }
-            if (inSlices != leader && timestamp == MAX_TIMESTAMP) {
-                with.beginByMaxTimestamp(leader, committedOnly);
-            } else if (inSlices != leader) {
-                with.beginByTimestamp(leader, timestamp, committedOnly);
+            if (!source.equals(inSlices) && timestamp == MAX_TIMESTAMP) {
+                with.beginByMaxTimestamp(source.log(), visibleEnd);
+            } else if (!source.equals(inSlices)) {
+                with.beginByTimestamp(source.log(), timestamp, visibleEnd);
             }
-            inSlices = with == slicedSearch ? leader : null;
+            inSlices = with == slicedSearch ? source : null;
             return with.advance();
         }
-    }
-
-    /**
-     * The start or the end of a tier; -1 if there is none. A follower gets a lower bound of an unknown start, because
-     * its fetches of all other partitions would wait behind this request.
-     *
-     * @throws RemoteLog.NotLoadedException if the leader has yet to read it from the object store
-     */
-    private static long boundary(PartitionLog log, long timestamp, boolean isFollower) {
-        TieredLog tiers = log.tiers();
-        RemoteLog remote = tiers.remote();
-        if (timestamp == EARLIEST_LOCAL) {
-            return log.logStartOffset();
-        } else if (timestamp == EARLIEST && (isFollower || tiers.isStartKnown())) {
-            return tiers.startOffset();
-        } else if (remote == null) {
-            return NOTHING;
-        } else if (!remote.isLoaded()) {
-            throw new RemoteLog.NotLoadedException();
-        } else if (timestamp == LATEST_TIERED) {
-            return remote.endOffset() - 1;
-        }
-        return Math.max(remote.endOffset(), tiers.startOffset());
     }
 
     private static boolean isByTimestamp(long timestamp) {

@@ -21,7 +21,7 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.shard.ShardMailbox;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 

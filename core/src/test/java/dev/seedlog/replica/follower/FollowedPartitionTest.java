@@ -308,6 +308,18 @@ class FollowedPartitionTest {
     }
 
     @Test
+    void takesAnyGapOfKafkaAndAllowsNoneAboveItsHighWatermark() {
+        one.lead(0).append(2, 2, 2);
+        other.follow(0).fetch(one, 1);
+        byte[] last = FollowedLog.bytes(one.log.read(4, 1, true, 6));
+
+        assertNull(other.take(last, 6, 0, FollowedPartition.GAPS_UNKNOWN));
+        assertNull(other.take(last, 6, 0, FollowedPartition.GAPS_UNKNOWN));
+
+        assertEquals(List.of(6L, 6L), List.of(other.log.logEndOffset(), other.log.gapsBelow()));
+    }
+
+    @Test
     void rejectsABatchThatOverlapsTheLogEnd() {
         one.lead(0).append(2);
         other.follow(0).catchUp(one);

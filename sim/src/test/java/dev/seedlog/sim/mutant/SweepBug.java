@@ -10,7 +10,7 @@ enum SweepBug {
     /** A start, the scrubber and a follower take each gap in a log for a compaction. */
     GAPS_BELIEVED(SingleFaultBug.MISSING_SEGMENT_OVERLOOKED.bug(),
             Bug.in("log.LogView", "isLoss/2", PlantedBugs.Nothing.class),
-            Bug.in("replica.served.GapsField", "in/1", Everywhere.class));
+            Bug.in("replica.follower.ReplicaFetcher", "gapsBelow/1", Everywhere.class));
 
     static final String STORY = "theSampleKeepsTheGuarantees";
 

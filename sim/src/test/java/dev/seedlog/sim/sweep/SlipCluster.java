@@ -21,7 +21,7 @@ import dev.seedlog.sim.fault.MetadataBackup;
 import dev.seedlog.sim.fault.MetadataFiles;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimObjectStore;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -32,7 +32,7 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.Payload;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ListOffsetsRequest;

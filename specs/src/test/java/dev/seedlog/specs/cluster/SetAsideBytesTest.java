@@ -15,7 +15,8 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.wire.Api;
-import dev.seedlog.wire.SetAsideField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.SetAsideField;
 import dev.seedlog.wire.message.DescribeLogDirsRequest;
 import dev.seedlog.wire.message.DescribeLogDirsResponse;
 import java.time.Duration;
@@ -98,9 +99,9 @@ class SetAsideBytesTest {
         assertEquals(batches * batchBytes, cluster.node(broker).metric(SET_ASIDE));
         assertEquals(refetchedBatches * batchBytes, cluster.node(broker).metric(REFETCHED));
         DescribeLogDirsResponse response = cluster.node(broker).call(Api.DESCRIBE_LOG_DIRS, 4,
-                DescribeLogDirsRequest.builder().unknownTaggedFields(SetAsideField.of(0)).build(),
+                DescribeLogDirsRequest.builder().unknownTaggedFields(Extension.fields(new SetAsideField(0))).build(),
                 DescribeLogDirsResponse::read);
-        assertEquals(batches * batchBytes, SetAsideField.in(response.unknownTaggedFields()).orElseThrow());
+        assertEquals(batches * batchBytes, SetAsideField.in(response).sizeBytes());
     }
 
     private void restartWithLimit(int broker, long batches) {

@@ -14,7 +14,7 @@ import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.client.admin.QuorumCalls;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.wire.ErrorCode;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
 import java.time.Duration;

@@ -16,6 +16,7 @@ import dev.seedlog.cli.admin.UserCommand;
 import dev.seedlog.cli.client.ProcessTerminal;
 import dev.seedlog.cli.client.Terminal;
 import dev.seedlog.cli.client.TerminalCommand;
+import dev.seedlog.cli.migrate.MigrateCommand;
 import dev.seedlog.cli.records.ConsumeCommand;
 import dev.seedlog.cli.records.ProduceCommand;
 import dev.seedlog.cli.records.TopicCommand;
@@ -54,6 +55,7 @@ public final class Main {
         commands.put("config", () -> TerminalCommand.commandLine(ConfigCommand.class, terminal));
         commands.put("status", () -> TerminalCommand.commandLine(StatusCommand.class, terminal));
         commands.put("tier", () -> TerminalCommand.commandLine(TierCommand.class, terminal));
+        commands.put("migrate", () -> TerminalCommand.commandLine(MigrateCommand.class, terminal));
         commands.put("format", FormatCommand::new);
         commands.put("info", InfoCommand::new);
         commands.put("random-uuid", RandomUuidCommand::new);

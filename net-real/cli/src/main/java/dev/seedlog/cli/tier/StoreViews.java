@@ -2,7 +2,7 @@ package dev.seedlog.cli.tier;
 
 import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

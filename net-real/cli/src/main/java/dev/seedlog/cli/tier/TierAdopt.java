@@ -11,7 +11,7 @@ import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.metadata.ConfigResource;
-import dev.seedlog.wire.StoreStatus;
+import dev.seedlog.wire.extension.StoreStatus;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,67 @@
+package dev.seedlog.generator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One of Seedlog's own tagged fields.
+ *
+ * @param carriers the structures that may have the field, each with its package below {@code dev.seedlog.wire}
+ * @param about the first sentence of its Javadoc
+ */
+record ExtensionDefinition(String name, int tag, List<String> carriers, String about, List<Part> parts) {
+
+    /** The name of the structure in a list. An extension has at most one such list. */
+    static final String ENTRY = "Entry";
+
+    /** Far above the tags that Kafka assigns. */
+    private static final int FIRST_TAG = 10_000;
+
+    /** A part of the value. Only a list of structures has {@code entryParts}. */
+    record Part(String name, FieldType type, List<Part> entryParts) {
+    }
+
+    /**
+     * Reads all extensions.
+     *
+     * @throws DefinitionException if one is wrong, or two have the same tag in one carrier
+     */
+    static List<ExtensionDefinition> parseAll(String file, String text) {
+        List<ExtensionDefinition> all = new ArrayList<>();
+        Set<String> usedTags = new HashSet<>();
+        for (JsonNode node : DefinitionParser.readJson(file, text)) {
+            String name = DefinitionValues.text(node, "name", file);
+            String place = file + ": " + name;
+            int tag = node.path("tag").asInt();
+            List<String> carriers = new ArrayList<>();
+            for (JsonNode carrier : node.path("carriers")) {
+                if (tag < FIRST_TAG || !usedTags.add(carrier.asText() + " " + tag)) {
+                    throw new DefinitionException(place, "tag " + tag + " is not free in " + carrier.asText());
+                }
+                carriers.add(carrier.asText());
+            }
+            all.add(new ExtensionDefinition(name, tag, carriers, DefinitionValues.text(node, "about", place),
+                    parts(node.path("fields"), place, true)));
+        }
+        return all;
+    }
+
+    private static List<Part> parts(JsonNode fields, String place, boolean isRoot) {
+        List<Part> parts = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> field : fields.properties()) {
+            JsonNode type = field.getValue();
+            if (!type.isObject()) {
+                parts.add(new Part(field.getKey(), FieldType.parse(type.asText()), List.of()));
+            } else if (isRoot && parts.size() == fields.size() - 1) {
+                parts.add(new Part(field.getKey(), FieldType.parse("[]" + ENTRY), parts(type, place, false)));
+            } else {
+                throw new DefinitionException(place, field.getKey() + ": only the last field can list structures");
+            }
+        }
+        return parts;
+    }
+}

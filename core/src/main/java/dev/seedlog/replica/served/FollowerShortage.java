@@ -1,0 +1,42 @@
+package dev.seedlog.replica.served;
+
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.InternalTopics;
+import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.ShortageField;
+import dev.seedlog.wire.message.FetchRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of the {@link ShortageField}, with which a follower says that it is short of room. */
+public final class FollowerShortage {
+
+    /** Fetch sessions keep the field, so only the end of a longer path is sent. */
+    private static final int MAX_PATH_LENGTH = 64;
+
+    private FollowerShortage() {
+    }
+
+    /** The tagged fields with which a follower fetches for a log. Internal topics may use the reserve. */
+    public static List<UnknownTaggedField> of(PartitionLog log) {
+        return log.space().isShort() && !InternalTopics.contains(log.partition().topic())
+                ? fields(log.space().directory()) : List.of();
+    }
+
+    /** The tagged fields of a partition that a fetch session keeps. */
+    public static List<UnknownTaggedField> retain(FetchRequest.FetchPartition partition) {
+        String directory = directoryIn(partition);
+        return directory == null ? List.of() : fields(directory);
+    }
+
+    /** The follower's log directory, for error messages; null unless it is short of room. */
+    public static @Nullable String directoryIn(FetchRequest.FetchPartition partition) {
+        ShortageField field = ShortageField.in(partition);
+        return field == null ? null : field.directory();
+    }
+
+    private static List<UnknownTaggedField> fields(String path) {
+        return Extension.fields(new ShortageField(path.substring(Math.max(0, path.length() - MAX_PATH_LENGTH))));
+    }
+}

@@ -1,0 +1,37 @@
+package dev.seedlog.replica.served;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.LocalTier;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.log.producer.ProducerSnapshot;
+import dev.seedlog.wire.UnknownTaggedField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.ProducersField;
+import dev.seedlog.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of the {@link ProducersField}: the producer snapshot at the start of a leader's local log. */
+public final class LocalStartProducers {
+
+    /** At least 4,500 producers. A larger snapshot would delay the fetches on the same connection. */
+    private static final int MAX_BYTES = 1024 * 1024;
+
+    private LocalStartProducers() {
+    }
+
+    /** The field for the start of a local log; none if it has no snapshot there, or too large a one. */
+    public static List<UnknownTaggedField> of(PartitionLog log) {
+        ProducerSnapshot producers = new LocalTier(log).producersAt(log.logStartOffset());
+        return producers == null || producers.bytes().length > MAX_BYTES ? List.of()
+                : Extension.fields(new ProducersField(BufferSlice.of(producers.bytes())));
+    }
+
+    /** The snapshot in a response; null if it has no valid one. */
+    public static @Nullable ProducerSnapshot in(ListOffsetsPartitionResponse response) {
+        return Optional.ofNullable(ProducersField.in(response))
+                .map(field -> new ProducerSnapshot(response.offset(), field.snapshot().toByteArray()))
+                .filter(ProducerSnapshot::isValid).orElse(null);
+    }
+}

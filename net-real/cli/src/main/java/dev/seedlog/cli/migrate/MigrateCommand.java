@@ -1,0 +1,12 @@
+package dev.seedlog.cli.migrate;
+
+import dev.seedlog.cli.client.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** The commands around a move from Apache Kafka. */
+@Command(name = "migrate", description = "Finishes a move from Apache Kafka.", subcommands = {MigrateFinish.class})
+public final class MigrateCommand extends CommandGroup {
+
+    MigrateCommand() {
+    }
+}
