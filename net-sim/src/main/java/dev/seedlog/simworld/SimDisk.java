@@ -74,6 +74,11 @@ public final class SimDisk {
         return faults;
     }
 
+    /** Bit rot, bad sectors, and lost or misdirected writes. */
+    public MediaDamage media() {
+        return new MediaDamage(this);
+    }
+
     /** The losses in power failures so far. */
     public DiskLosses losses() {
         return losses;
@@ -201,54 +206,6 @@ public final class SimDisk {
         });
     }
 
-    /** Flips bits of a byte permanently. */
-    public void corrupt(String path, long position, int mask) {
-        note(Trace.Kind.DISK_FAULT, position, mask);
-        context.hits().hit(Hits.Kind.BIT_ROT);
-        report(path, "has bit rot at byte " + position);
-        file(path).corrupt(position, mask);
-    }
-
-    /**
-     * Flips bits of a byte (bit rot). This counts as an effect when a program reads it.
-     *
-     * @return repairs the byte, unless it was overwritten
-     */
-    public Runnable rot(String path, long position, int mask) {
-        note(Trace.Kind.DISK_FAULT, position, mask);
-        report(path, "has bit rot at byte " + position);
-        SimFile file = file(path);
-        file.rot(position, mask);
-        return mending(file, position);
-    }
-
-    /**
-     * Replaces bytes of a file by zeros, as a lost write does. This counts as an effect when a program reads them.
-     *
-     * @return repairs the bytes, unless they were overwritten
-     */
-    public Runnable zero(String path, long position, int length) {
-        note(Trace.Kind.DISK_FAULT, position, length);
-        report(path, "has " + length + " zeros from byte " + position + " on");
-        SimFile file = file(path);
-        file.damage(position, new byte[length]);
-        return mending(file, position);
-    }
-
-    /**
-    * Makes the sector with this byte unreadable until it is written. Reads, prefetches and transfers to a socket fail,
-    * also after a restart. This counts as bit rot when a program meets it.
-    *
-    * @return makes the sector readable again
-    */
-    public Runnable breakSector(String path, long position) {
-        note(Trace.Kind.DISK_FAULT, position, -1);
-        report(path, "has a bad sector at byte " + position);
-        SimFile file = file(path);
-        file.breakSector(position);
-        return mending(file, position);
-    }
-
     /** Replaces the content of a file durably, as {@code cp} or {@code truncate} do. The file may be open. */
     public void overwrite(String path, byte[] content) {
         note(Trace.Kind.DISK_FAULT, -1, content.length);
@@ -259,41 +216,6 @@ public final class SimDisk {
         file.truncate(0);
         file.write(0, new UnsafeBuffer(content), 0, content.length);
         file.replaced();
-    }
-
-    /**
-     * Misdirects an earlier write: its bytes are missing at their place, and have overwritten another place. This
-     * counts as an effect when a program reads one of the places.
-     *
-     * @param from the position in {@code path} where the bytes are missing
-     * @param to the position in {@code other}, which may be the same file; the two ranges must not overlap
-     * @return repairs both places, unless they were overwritten
-     */
-    public Runnable misdirect(String path, long from, String other, long to, int length) {
-        SimFile file = file(path);
-        SimFile wrong = file(other);
-        boolean overlap = file == wrong && Math.max(from, to) - Math.min(from, to) < length;
-        if (length > file.size() - from || length > wrong.size() - to || overlap) {
-            throw new IllegalArgumentException(length + " bytes cannot get from " + from + " of " + path + " to " + to
-                    + " of " + other);
-        }
-        note(Trace.Kind.DISK_FAULT, from, to);
-        report(path, "lacks " + length + " bytes from byte " + from + " on, which were written to " + other);
-        byte[] missing = file.bytes(from, length);
-        file.damage(from, new byte[length]);
-        wrong.damage(to, missing);
-        Runnable mending = mending(file, from);
-        return file == wrong ? mending : () -> {
-            mending.run();
-            wrong.mend();
-        };
-    }
-
-    private Runnable mending(SimFile file, long position) {
-        return () -> {
-            note(Trace.Kind.DISK_FAULT, position, 0);
-            file.mend();
-        };
     }
 
     /** Fails a read of this range, if the disk has read errors or a bad sector there. */
@@ -427,7 +349,7 @@ public final class SimDisk {
         return context;
     }
 
-    private void report(String path, String effect) {
+    void report(String path, String effect) {
         context.observer().onEvent(host, new MachineEvent.FileChanged(path, effect));
     }
 

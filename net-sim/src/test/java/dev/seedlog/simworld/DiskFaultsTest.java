@@ -117,7 +117,7 @@ class DiskFaultsTest {
     @Test
     void bitRotChangesExistingBytes() {
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 1)));
-        node.disk().corrupt(PATH, 50, 0x80);
+        node.disk().media().corrupt(PATH, 50, 0x80);
         byte[] expected = Stages.filled(100, 1);
         expected[50] = (byte) 0x81;
         assertArrayEquals(expected, node.disk().content(PATH));
@@ -127,7 +127,7 @@ class DiskFaultsTest {
     void bitRotCountsWhenReadAndIsRepairedAfterARename() {
         byte[] sound = Stages.filled(100, 1);
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), sound));
-        Runnable mend = node.disk().rot(PATH, 50, 0x80);
+        Runnable mend = node.disk().media().rot(PATH, 50, 0x80);
         Hits hits = stage.world.hits();
         assertEquals(0, hits.count(Hits.Kind.BIT_ROT));
         stage.run(node, env -> {
@@ -151,7 +151,7 @@ class DiskFaultsTest {
         });
         stage.world.runFor(Stages.SECOND);
         for (int cut = 0; cut < 8; cut++) {
-            Runnable mend = node.disk().rot(PATH, 50, 0x80);
+            Runnable mend = node.disk().media().rot(PATH, 50, 0x80);
             stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.READ_WRITE), Stages.filled(100, 2)));
             mend.run();
             node.powerCut();
@@ -167,7 +167,7 @@ class DiskFaultsTest {
             sound[i] = (byte) i;
         }
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), sound));
-        Runnable mend = node.disk().misdirect(PATH, 60, PATH, 20, 30);
+        Runnable mend = node.disk().media().misdirect(PATH, 60, PATH, 20, 30);
         Hits hits = stage.world.hits();
         assertEquals(0, hits.count(Hits.Kind.MISDIRECTED));
         stage.run(node, env -> {
@@ -187,7 +187,7 @@ class DiskFaultsTest {
             Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 1));
             Files.append(env.disk().open("/data/g", OpenMode.CREATE), Stages.filled(100, 2));
         });
-        Runnable mend = node.disk().misdirect(PATH, 60, "/data/g", 60, 30);
+        Runnable mend = node.disk().media().misdirect(PATH, 60, "/data/g", 60, 30);
         assertEquals(0, node.disk().content(PATH)[60]);
         assertEquals(1, node.disk().content("/data/g")[60]);
         mend.run();
@@ -198,14 +198,14 @@ class DiskFaultsTest {
     @Test
     void rejectsOverlappingMisdirectedWrites() {
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 1)));
-        assertThrows(IllegalArgumentException.class, () -> node.disk().misdirect(PATH, 60, PATH, 40, 30));
-        assertThrows(IllegalArgumentException.class, () -> node.disk().misdirect(PATH, 80, PATH, 10, 30));
+        assertThrows(IllegalArgumentException.class, () -> node.disk().media().misdirect(PATH, 60, PATH, 40, 30));
+        assertThrows(IllegalArgumentException.class, () -> node.disk().media().misdirect(PATH, 80, PATH, 10, 30));
     }
 
     @Test
     void aRepairKeepsRewrittenBytes() {
         stage.run(node, env -> Files.append(env.disk().open(PATH, OpenMode.CREATE), Stages.filled(100, 1)));
-        Runnable mend = node.disk().rot(PATH, 50, 0x80);
+        Runnable mend = node.disk().media().rot(PATH, 50, 0x80);
         stage.run(node, env -> {
             DiskFile file = env.disk().open(PATH, OpenMode.READ_WRITE);
             file.truncate(40);

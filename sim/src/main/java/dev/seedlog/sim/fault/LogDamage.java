@@ -129,9 +129,10 @@ public final class LogDamage {
                     .filter(each -> each.position < sector + SECTOR_BYTES && sector < each.position + each.sizeBytes)
                     .toList();
             if (random.nextInt(BAD_SECTOR_ONE_IN) == 0 && segment.batches.containsAll(inSector)) {
-                beginRot(segment, inSector, disk().breakSector(segment.path, sector), nanos);
+                beginRot(segment, inSector, disk().media().breakSector(segment.path, sector), nanos);
             } else if (!hidesBatches(segment, batch, place, mask)) {
-                beginRot(segment, List.of(batch), disk().rot(segment.path, batch.position + place, mask), nanos);
+                beginRot(segment, List.of(batch), disk().media().rot(segment.path, batch.position + place, mask),
+                        nanos);
             }
         }
     }
@@ -240,7 +241,7 @@ public final class LogDamage {
         boolean same = from.path.equals(to.path) && missing.equals(hit);
         if (!same && length > MAGIC_AT) {
             int position = hit.position + RecordBatch.HEADER_SIZE_BYTES + random.nextInt(room - length + 1);
-            Runnable repair = disk().misdirect(from.path, missing.position, to.path, position, length);
+            Runnable repair = disk().media().misdirect(from.path, missing.position, to.path, position, length);
             begin(FaultKind.MISDIRECTED_WRITE, nanos, new DamagedBatches(
                     List.of(from.place(missing), to.place(hit)), repair));
         }

@@ -71,7 +71,7 @@ public final class MetadataFiles {
         if (positions.isEmpty()) {
             return null;
         }
-        disk.corrupt(directory + "/" + name, positions.get(random.nextInt(positions.size())),
+        disk.media().corrupt(directory + "/" + name, positions.get(random.nextInt(positions.size())),
                 1 << random.nextInt(Byte.SIZE));
         return name;
     }

@@ -101,7 +101,7 @@ class RecoveryStoriesTest {
             t.producer().send(1).expectAcked(1);
             PartitionImage lost = orders(t, 0);
             long lostBrokerEpoch = t.cluster().metadata().cluster().brokerEpoch(1);
-            t.node(1).stop().disk().corrupt(SEGMENT, intactBytes + RecordBatch.HEADER_SIZE_BYTES, 1);
+            t.node(1).stop().disk().media().corrupt(SEGMENT, intactBytes + RecordBatch.HEADER_SIZE_BYTES, 1);
             t.expect(t.node(1).start()).failed("seedlog recover");
             t.cluster().oracle().beforeQuorumRecovery(intactEndOffset);
             t.metadataLogOf(t.node(1)).recoverFrom();

@@ -118,7 +118,7 @@ class BadStoreTest {
     void anOnlyReplicaServesTheUploadOfASegmentThatItsDiskHasDamaged() {
         try (var t = TieredTopic.cluster(1, "seedlog.scrub.pause.ms", "1000").create("local.retention.bytes", "-2")) {
             SimulatedNode leader = t.produce(45).awaitUploaded(40).leader();
-            leader.disk().corrupt(leader.server().directoryOf(PARTITION) + "/00000000000000000010.log", 490, 1);
+            leader.disk().media().corrupt(leader.server().directoryOf(PARTITION) + "/00000000000000000010.log", 490, 1);
             t.awaitLocalStart(20).expectReadsFrom(0);
         }
     }

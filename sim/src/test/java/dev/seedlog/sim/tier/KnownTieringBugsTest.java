@@ -281,7 +281,7 @@ class KnownTieringBugsTest {
             t.fail(StoreFault.OUTAGE);
             t.produce(15);
             SimulatedNode leader = t.leader();
-            leader.disk().corrupt(leader.server().directoryOf(PARTITION) + "/00000000000000000000.log", 490, 1);
+            leader.disk().media().corrupt(leader.server().directoryOf(PARTITION) + "/00000000000000000000.log", 490, 1);
             t.store.clearFaults();
             t.awaitLocalStart(10).expectReadsFrom(0);
             assertTrue(t.hits("tier.upload.damaged") > 0);

@@ -74,7 +74,7 @@ class BadSectorsTest {
     void aFailedTransferToAConsumerStartsTheRepair() {
         start();
         writeLargeBatch();
-        broker.disk().breakSector(SEGMENT, LARGE_BATCH_BYTES / 2);
+        broker.disk().media().breakSector(SEGMENT, LARGE_BATCH_BYTES / 2);
         for (int attempt = 0; attempt < 2; attempt++) {
             try (WireClient consumer = broker.connect()) {
                 consumer.tryCall(Api.FETCH, 13, topic.fetchRequest(0, -1), FetchResponse::read);
@@ -89,7 +89,7 @@ class BadSectorsTest {
         start();
         cluster.node(2).kill();
         broker.kill();
-        broker.disk().breakSector(SEGMENT, broker.disk().size(SEGMENT) - 1);
+        broker.disk().media().breakSector(SEGMENT, broker.disk().size(SEGMENT) - 1);
         broker.restart();
         cluster.runFor(Duration.ofSeconds(15));
         cluster.node(2).restart();
@@ -102,7 +102,7 @@ class BadSectorsTest {
         start();
         writeLargeBatch();
         for (int position = 0; position < LARGE_BATCH_BYTES; position += 1_024) {
-            broker.disk().breakSector(SEGMENT, position);
+            broker.disk().media().breakSector(SEGMENT, position);
         }
         assertTrue(broker.awaitExit().exitReason().contains("keeps failing"), broker.exitReason());
         broker.loseDisk();
@@ -118,7 +118,7 @@ class BadSectorsTest {
             broker.restart();
             cluster.awaitUntil("a write is acknowledged", () -> topic.produce(1) == ErrorCode.NONE);
         }
-        Runnable restore = broker.kill().disk().breakSector(SEGMENT, broker.disk().size(SEGMENT) - 1);
+        Runnable restore = broker.kill().disk().media().breakSector(SEGMENT, broker.disk().size(SEGMENT) - 1);
         broker.restart();
         assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, topic.produce(1));
         restore.run();

@@ -71,7 +71,8 @@ class DamagedReplicasTest {
 
     /** Flips a bit of a batch, and returns the action that restores it. */
     private Runnable flip(int broker, int offset, int positionInBatch) {
-        return disk(broker).rot(file(offset, LogFileNames.LOG), offset % SEGMENT_BATCHES * batchBytes + positionInBatch,
+        return disk(broker).media().rot(file(offset, LogFileNames.LOG),
+                offset % SEGMENT_BATCHES * batchBytes + positionInBatch,
                 0x10);
     }
 

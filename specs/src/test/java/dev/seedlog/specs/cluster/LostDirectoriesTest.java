@@ -87,7 +87,7 @@ class LostDirectoriesTest {
     }
 
     private void flipOneBit(String log) {
-        disk(1).corrupt(log + "/00000000000000000000.log", 100, 0x01);
+        disk(1).media().corrupt(log + "/00000000000000000000.log", 100, 0x01);
     }
 
     @ParameterizedTest

@@ -72,7 +72,7 @@ class SetAsideBytesTest {
     }
 
     private void flip(int broker, int offset, int positionInBatch) {
-        disk(broker).rot(segmentOf(offset), offset % SEGMENT_BATCHES * batchBytes + positionInBatch, 0x10);
+        disk(broker).media().rot(segmentOf(offset), offset % SEGMENT_BATCHES * batchBytes + positionInBatch, 0x10);
     }
 
     private void startAgain(int broker) {

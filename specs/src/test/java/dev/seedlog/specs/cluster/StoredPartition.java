@@ -20,19 +20,19 @@ record StoredPartition(SimDisk disk, String directory) {
     /** Flips a bit of the batch at an offset, and returns the action that restores it. */
     Runnable flip(long offset, int positionInBatch) {
         Place batch = placeOf(offset);
-        return disk.rot(batch.path, batch.position + positionInBatch, 0x10);
+        return disk.media().rot(batch.path, batch.position + positionInBatch, 0x10);
     }
 
     /** Replaces the batch at an offset by zeros. */
     void zero(long offset) {
         Place batch = placeOf(offset);
-        disk.zero(batch.path, batch.position, batch.sizeBytes);
+        disk.media().zero(batch.path, batch.position, batch.sizeBytes);
     }
 
     /** Makes the sector unreadable in which the batch at an offset begins. */
     void breakSector(long offset) {
         Place batch = placeOf(offset);
-        disk.breakSector(batch.path, batch.position);
+        disk.media().breakSector(batch.path, batch.position);
     }
 
     int batchBytes(long offset) {

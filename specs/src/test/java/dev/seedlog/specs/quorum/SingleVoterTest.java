@@ -120,7 +120,7 @@ class SingleVoterTest {
     @Test
     void recoversALogWithADamagedTopicId() {
         start(oneVoter(6, false));
-        node.kill().disk().corrupt(MetadataLogs.DIRECTORY + "/partition.metadata", 0, 0xFF);
+        node.kill().disk().media().corrupt(MetadataLogs.DIRECTORY + "/partition.metadata", 0, 0xFF);
         node.start().awaitServing();
         sendWrites(10);
         node.powerCut().start().awaitServing();

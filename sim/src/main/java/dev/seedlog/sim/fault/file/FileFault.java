@@ -123,13 +123,13 @@ public record FileFault(Kind kind, String field, int position, int amount) {
     public Runnable inject(SimDisk disk, String path, byte @Nullable [] earlier) {
         switch (kind) {
             case FLIP -> {
-                return disk.rot(path, position, amount);
+                return disk.media().rot(path, position, amount);
             }
             case ZEROS -> {
-                return disk.zero(path, position, amount);
+                return disk.media().zero(path, position, amount);
             }
             case BAD_SECTOR -> {
-                return disk.breakSector(path, position);
+                return disk.media().breakSector(path, position);
             }
             case CUT, EMPTY -> disk.overwrite(path, Arrays.copyOf(disk.content(path), position));
             case LOST -> disk.lose(path);

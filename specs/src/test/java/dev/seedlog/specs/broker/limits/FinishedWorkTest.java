@@ -112,7 +112,7 @@ class FinishedWorkTest {
 
             TopicPartition partition = new TopicPartition("t", 0);
             String segment = follower.server().directoryOf(partition) + "/00000000000000000000.log";
-            follower.disk().rot(segment, 1_000, 1);
+            follower.disk().media().rot(segment, 1_000, 1);
             cluster.awaitUntil("the segment is repaired", () -> !follower.disk().isDamaged(segment));
             assertNoBuffer(cluster, VALUE_BYTES, "a repair");
 

@@ -44,7 +44,7 @@ class DamagedDirectoryTest extends SingleNodeTest {
         int size = node.disk().content(file).length;
         assertTrue(size > 0, file + " is empty");
         for (int i = 0; i < size; i++) {
-            node.disk().corrupt(file, i, 0xA5);
+            node.disk().media().corrupt(file, i, 0xA5);
         }
     }
 
@@ -102,7 +102,7 @@ class DamagedDirectoryTest extends SingleNodeTest {
     void damagedRecordsAreNotServedAndAllOthersAre() {
         cluster.allowUnavailable("t");
         produceAndStop();
-        node.disk().rot("/data/t-0/" + FIRST + ".log", 200, 0x01);
+        node.disk().media().rot("/data/t-0/" + FIRST + ".log", 200, 0x01);
         startAgain();
         assertServes(1);
         assertEquals(0, DataPath.produce(client, "t", 0, DataPath.batch(2)).errorCode());
@@ -114,11 +114,11 @@ class DamagedDirectoryTest extends SingleNodeTest {
         produceAndStop();
         String log = "/data/__cluster_metadata-0/" + FIRST + ".log";
         int middle = node.disk().content(log).length / 3;
-        node.disk().corrupt(log, middle, 0x01);
+        node.disk().media().corrupt(log, middle, 0x01);
         assertFalse(tryStartAgain());
         assertNotEquals(0, node.exitStatus());
         assertTrue(node.exitReason().contains("/data/__cluster_metadata-0"), node.exitReason());
-        node.disk().corrupt(log, middle, 0x01);
+        node.disk().media().corrupt(log, middle, 0x01);
         startAgain();
         assertServes(0);
     }
@@ -161,6 +161,6 @@ class DamagedDirectoryTest extends SingleNodeTest {
         for (int i = 0; i < 3; i++) {
             DataPath.produce(client, "t", 0, DataPath.batch(2));
         }
-        node.disk().rot("/data/t-0/" + FIRST + ".log", 11, 0x04);
+        node.disk().media().rot("/data/t-0/" + FIRST + ".log", 11, 0x04);
     }
 }

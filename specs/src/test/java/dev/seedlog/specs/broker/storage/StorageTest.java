@@ -103,7 +103,7 @@ class StorageTest extends SingleNodeTest {
         }
         String log = logOf(1);
         int lengthOfSecondBatch = DataPath.batch(3).length + 8;
-        node.disk().rot(log, lengthOfSecondBatch, 0x80);
+        node.disk().media().rot(log, lengthOfSecondBatch, 0x80);
         List<FetchResponse.PartitionData> data = DataPath.partitions(DataPath.fetch(client,
                 DataPath.fetchRequest("t", DataPath.from(0, 3), DataPath.from(1, 3), DataPath.from(2, 3))));
         assertEquals(List.of((short) 0, ErrorCode.CORRUPT_MESSAGE.code(), (short) 0),

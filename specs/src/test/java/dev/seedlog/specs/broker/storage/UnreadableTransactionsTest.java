@@ -88,7 +88,8 @@ class UnreadableTransactionsTest extends SingleNodeTest {
     @Test
     void theCoordinatorLoadsAgainAfterTheFileIsRestored() {
         node.stop();
-        Runnable restore = node.disk().rot("/data/" + TOPIC + "-" + DAMAGED + "/00000000000000000000.log", 70, 0x01);
+        Runnable restore =
+                node.disk().media().rot("/data/" + TOPIC + "-" + DAMAGED + "/00000000000000000000.log", 70, 0x01);
         startAgain();
         assertEpoch(1, invoices);
         assertUnavailable(payments);
