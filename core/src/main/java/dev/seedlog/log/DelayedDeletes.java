@@ -43,6 +43,14 @@ final class DelayedDeletes {
         }
     }
 
+    /** Deletes the files without their delay. No fetch may have read them. */
+    void deleteAll() {
+        timer.stop();
+        while (!pending.isEmpty()) {
+            delete(pending.removeFirst());
+        }
+    }
+
     private void delete(PendingDeletion files) {
         files.segment.close();
         if (!log.context.health().isOnline()) {
@@ -50,8 +58,7 @@ final class DelayedDeletes {
         }
         try {
             for (String path : files.paths) {
-                // The partition's directory may have been renamed since.
-                SmallFiles.deleteIfExists(log.context.disk(), log.directory + path.substring(path.lastIndexOf('/')));
+                SmallFiles.deleteIfExists(log.context.disk(), path);
             }
         } catch (DiskException e) {
             log.context.health().fail("deleting " + files.segment, e);

@@ -50,6 +50,23 @@ final class LogStorage {
         listener = newListener;
     }
 
+    /**
+     * Renames the directory of a copy. Its removed segments are deleted first: a queued flush would open their former
+     * paths.
+     *
+     * @throws LogDirectoryOffline if that fails
+     */
+    void renameCopy(String directory) {
+        deletes.deleteAll();
+        state.context.health().check();
+        try {
+            state.renameDirectory(directory);
+        } catch (DiskException e) {
+            throw state.context.health().fail("renaming " + state.directory, e);
+        }
+        flushes.onDirectoryRenamed();
+    }
+
     /** Whether no truncation is pending. */
     boolean isAppendable() {
         return !truncation.isPending();

@@ -97,12 +97,7 @@ public final class PartitionLog {
                 "log-copy-complete", log.partition,
                 "a log that ends at offset %d is replaced by a copy that ends at %d or is not as durable",
                 log.offsets.end(), copy.log.offsets.end());
-        try {
-            copy.log.renameDirectory(directory);
-        } catch (DiskException e) {
-            throw copy.log.context.health().fail("renaming " + copy.log.directory, e);
-        }
-        copy.storage.flushes.onDirectoryRenamed();
+        copy.storage.renameCopy(directory);
         copy.log.continueFrom(log);
         copy.storage.appender.dropQueued();
         LogStorage former = storage;
