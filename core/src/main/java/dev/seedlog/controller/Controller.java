@@ -300,6 +300,11 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     }
 
     @Override
+    public ReplicaRoom replicaRoom() {
+        return budget.replicaRoom(image, usage);
+    }
+
+    @Override
     public DelegationTokens delegationTokens() {
         return delegationTokens;
     }

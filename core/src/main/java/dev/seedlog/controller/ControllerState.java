@@ -30,5 +30,8 @@ interface ControllerState {
 
     MutationQuotas mutations();
 
+    /** The brokers' room in the latest image, for one request. */
+    ReplicaRoom replicaRoom();
+
     DelegationTokens delegationTokens();
 }

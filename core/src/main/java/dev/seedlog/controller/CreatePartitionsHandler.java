@@ -36,11 +36,13 @@ public final class CreatePartitionsHandler {
     private final MetadataImage image;
     private final RandomSource random;
     private final MutationQuota quota;
+    private final ReplicaRoom room;
     private final RecordList records = new RecordList();
 
-    CreatePartitionsHandler(MetadataImage image, RandomSource random, MutationQuota quota) {
-        this.image = image;
-        this.random = random;
+    CreatePartitionsHandler(ControllerState controller, MutationQuota quota) {
+        this.image = controller.image();
+        this.random = controller.random();
+        this.room = controller.replicaRoom();
         this.quota = quota;
     }
 
@@ -110,7 +112,8 @@ public final class CreatePartitionsHandler {
     }
 
     private List<IntList> place(TopicImage topic, int count) {
-        return ReplicaPlacer.place(image.cluster(), count - topic.partitionCount(), replicationFactor(topic), random);
+        return ReplicaPlacer.place(image.cluster(), count - topic.partitionCount(), replicationFactor(topic), room,
+                random);
     }
 
     private List<IntList> assigned(TopicImage topic, CreatePartitionsTopic asked) {
@@ -122,6 +125,7 @@ public final class CreatePartitionsHandler {
         List<IntList> placed = new ArrayList<>();
         for (CreatePartitionsAssignment assignment : asked.assignments()) {
             NewPartitions.requireValid(image.cluster(), assignment.brokerIds(), replicationFactor(topic));
+            room.take(assignment.brokerIds());
             placed.add(assignment.brokerIds());
         }
         return placed;
@@ -149,10 +153,8 @@ public final class CreatePartitionsHandler {
         @Override
         protected Decision<MetadataRecord, CreatePartitionsResponse> decide(
                 CallContext call, CreatePartitionsRequest request) {
-            ControllerState controller = call.controller();
             return call.charge(FIRST_WITH_QUOTA_ERROR,
-                    quota -> new CreatePartitionsHandler(controller.image(), controller.random(), quota)
-                            .decide(request));
+                    quota -> new CreatePartitionsHandler(call.controller(), quota).decide(request));
         }
 
         @Override

@@ -48,14 +48,15 @@ public final class CreateTopicsHandler {
     private final ConfigSchema schema;
     private final RandomSource random;
     private final MutationQuota quota;
+    private final ReplicaRoom room;
     private final RecordList records = new RecordList();
 
-    CreateTopicsHandler(MetadataImage image, ControllerSettings settings, ConfigSchema schema, RandomSource random,
-            MutationQuota quota) {
-        this.image = image;
-        this.settings = settings;
-        this.schema = schema;
-        this.random = random;
+    CreateTopicsHandler(ControllerState controller, MutationQuota quota) {
+        this.image = controller.image();
+        this.settings = controller.settings();
+        this.schema = controller.schema();
+        this.random = controller.random();
+        this.room = controller.replicaRoom();
         this.quota = quota;
     }
 
@@ -150,7 +151,7 @@ public final class CreateTopicsHandler {
         records.reserve(count);
         quota.requireWithinRate();
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
-        for (IntList replicas : ReplicaPlacer.place(image.cluster(), count, factor, random)) {
+        for (IntList replicas : ReplicaPlacer.place(image.cluster(), count, factor, room, random)) {
             int id = partitions.size();
             partitions.put(id, NewPartitions.create(image, replicas, ErrorCode.INVALID_REPLICATION_FACTOR, id));
         }
@@ -176,6 +177,7 @@ public final class CreateTopicsHandler {
                         "Partition " + id + " has more than one manual assignment.");
             }
             NewPartitions.requireValid(image.cluster(), assignment.brokerIds(), factor);
+            room.take(assignment.brokerIds());
             factor = assignment.brokerIds().size();
             partitions.put(id, NewPartitions.create(image, assignment.brokerIds(),
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT, id));
@@ -229,9 +231,8 @@ public final class CreateTopicsHandler {
 
         @Override
         protected Decision<MetadataRecord, CreateTopicsResponse> decide(CallContext call, CreateTopicsRequest request) {
-            ControllerState controller = call.controller();
-            return call.charge(FIRST_WITH_QUOTA_ERROR, quota -> new CreateTopicsHandler(controller.image(),
-                    controller.settings(), controller.schema(), controller.random(), quota).decide(request));
+            return call.charge(FIRST_WITH_QUOTA_ERROR,
+                    quota -> new CreateTopicsHandler(call.controller(), quota).decide(request));
         }
 
         @Override

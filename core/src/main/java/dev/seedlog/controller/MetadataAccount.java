@@ -26,6 +26,10 @@ record MetadataAccount(Kind kind, String name) implements Comparable<MetadataAcc
         REPLICAS
     }
 
+    static MetadataAccount replicasOf(int broker) {
+        return new MetadataAccount(Kind.REPLICAS, Integer.toString(broker));
+    }
+
     @Override
     public int compareTo(MetadataAccount that) {
         return kind != that.kind ? kind.compareTo(that.kind) : name.compareTo(that.name);

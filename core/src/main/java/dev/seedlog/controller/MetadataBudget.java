@@ -72,10 +72,19 @@ public final class MetadataBudget {
             if (isOfUser
                     && (account.equals(MetadataAccount.TOPICS) || account.kind() == MetadataAccount.Kind.REPLICAS)) {
                 reason += " Another " + limit / RESERVED_PART + " are kept for administrators.";
-                limit -= limit / RESERVED_PART;
+                limit = withoutReserve(limit);
             }
             requireNonNull(budgets.get(account.kind())).admit(usage.of(account), limit, added, reason);
         });
+    }
+
+    /** The part of a limit that clients get who are no administrators. */
+    static long withoutReserve(long limit) {
+        return limit - limit / RESERVED_PART;
+    }
+
+    ReplicaRoom replicaRoom(MetadataImage image, MetadataUsage usage) {
+        return new ReplicaRoom(broker -> limitOf(MetadataAccount.replicasOf(broker), image), usage);
     }
 
     private long limitOf(MetadataAccount account, MetadataImage image) {

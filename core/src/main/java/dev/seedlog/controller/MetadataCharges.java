@@ -118,7 +118,7 @@ final class MetadataCharges {
     private void partition(int sign, IntList replicas) {
         charges.accept(MetadataAccount.TOPICS, sign * (ENTRY_BYTES + (long) REPLICA_BYTES * replicas.size()));
         for (int broker : replicas) {
-            charges.accept(new MetadataAccount(MetadataAccount.Kind.REPLICAS, Integer.toString(broker)), sign);
+            charges.accept(MetadataAccount.replicasOf(broker), sign);
         }
     }
 

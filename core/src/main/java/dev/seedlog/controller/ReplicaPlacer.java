@@ -30,7 +30,7 @@ final class ReplicaPlacer {
 
     private final RandomSource random;
     private final List<Rack> racks;
-    private final int brokerCount;
+    private final List<UsableBroker> brokers;
     private final int liveCount;
     /** Increases with each partition. A ring skips the rounds that it did not take part in. */
     private int round;
@@ -48,23 +48,31 @@ final class ReplicaPlacer {
             live += broker.fenced() ? 0 : 1;
         }
         racks = new ArrayList<>(byName.values());
-        brokerCount = brokers.size();
+        this.brokers = brokers;
         liveCount = live;
     }
 
     /**
-     * Places partitions.
+     * Places partitions, and takes their room. The rotation begins again when a broker is full.
      *
      * @return the brokers of each partition, leader first
      * @throws RejectedException with INVALID_REPLICATION_FACTOR if there are not enough brokers
      */
-    static List<IntList> place(ClusterImage cluster, int partitions, int replicationFactor, RandomSource random) {
-        ReplicaPlacer placer = new ReplicaPlacer(random, UsableBroker.of(cluster));
+    static List<IntList> place(ClusterImage cluster, int partitions, int replicationFactor, ReplicaRoom room,
+            RandomSource random) {
+        List<UsableBroker> all = UsableBroker.of(cluster);
+        ReplicaPlacer placer = new ReplicaPlacer(random, all);
         placer.requireEnoughBrokers(replicationFactor);
         placer.begin();
         List<IntList> placed = new ArrayList<>(partitions);
         for (int i = 0; i < partitions; i++) {
+            List<UsableBroker> selected = room.select(all, replicationFactor);
+            if (!selected.equals(placer.brokers)) {
+                placer = new ReplicaPlacer(random, selected);
+                placer.begin();
+            }
             placed.add(placer.next(replicationFactor));
+            room.take(placed.get(i));
         }
         return placed;
     }
@@ -78,9 +86,9 @@ final class ReplicaPlacer {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
                     + replicationFactor + " time(s): all brokers are fenced or cordoned.");
         }
-        if (replicationFactor > brokerCount) {
+        if (replicationFactor > brokers.size()) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
-                    + replicationFactor + " time(s): only " + brokerCount
+                    + replicationFactor + " time(s): only " + brokers.size()
                     + " broker(s) are registered and not cordoned.");
         }
     }

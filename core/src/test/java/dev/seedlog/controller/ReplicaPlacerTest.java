@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
 class ReplicaPlacerTest {
+    private static final int FULL = 99;
 
     private TreePMap<Integer, BrokerImage> brokers = TreePMap.empty();
 
@@ -107,12 +108,22 @@ class ReplicaPlacerTest {
         assertEquals(place(50, 3), place(50, 3));
     }
 
+    @Test
+    void aFullBrokerIsNotPassedOverAtTheCostOfARack() {
+        add(0, "a", false);
+        add(1, "a", false);
+        add(FULL, "b", false);
+        assertTrue(place(6, 1).stream().noneMatch(replicas -> replicas.contains(FULL)));
+        assertTrue(place(6, 2).stream().allMatch(replicas -> replicas.contains(FULL)));
+    }
+
     private ErrorCode rejected(int factor) {
         return assertThrows(RejectedException.class, () -> place(1, factor)).rejection().error();
     }
 
     private List<IntList> place(int partitions, int factor) {
         return ReplicaPlacer.place(new ClusterImage(brokers, TreePMap.empty()), partitions, factor,
+                new ReplicaRoom(broker -> broker == FULL ? 0 : Long.MAX_VALUE, MetadataUsage.EMPTY),
                 new SeededRandom(7));
     }
 
