@@ -11,10 +11,10 @@ import javax.management.MBeanInfo;
 /** A bean with the values of the last report, which cannot be changed by clients. */
 final class MetricBean implements DynamicMBean {
 
-    private volatile Map<String, Object> attributes = Map.of();
+    private final Map<String, Object> attributes;
 
-    void attributes(Map<String, Object> reported) {
-        attributes = reported;
+    MetricBean(Map<String, Object> attributes) {
+        this.attributes = attributes;
     }
 
     @Override
@@ -29,10 +29,9 @@ final class MetricBean implements DynamicMBean {
     @Override
     public AttributeList getAttributes(String[] names) {
         AttributeList found = new AttributeList();
-        Map<String, Object> all = attributes;
         for (String name : names) {
-            if (all.containsKey(name)) {
-                found.add(new Attribute(name, all.get(name)));
+            if (attributes.containsKey(name)) {
+                found.add(new Attribute(name, attributes.get(name)));
             }
         }
         return found;

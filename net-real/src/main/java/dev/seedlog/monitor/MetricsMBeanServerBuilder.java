@@ -1,21 +1,15 @@
 package dev.seedlog.monitor;
 
 import java.lang.management.ManagementFactory;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerDelegate;
-import javax.management.ObjectName;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates MBean servers that have the metrics of this process's node. The JVM uses the class that {@link #PROPERTY}
- * names when a server is first needed, for instance by a JMX port, an agent or jconsole. Queries create the beans.
+ * names when a server is first needed, for instance by a JMX port, an agent or jconsole.
  */
 public final class MetricsMBeanServerBuilder extends MBeanServerBuilder {
 
@@ -23,8 +17,7 @@ public final class MetricsMBeanServerBuilder extends MBeanServerBuilder {
     public static final String PROPERTY = "javax.management.builder.initial";
 
     private static final long ATTACH_DELAY_SECONDS = 3;
-    private static final Set<String> QUERIES = Set.of("queryNames", "queryMBeans", "getMBeanCount", "isRegistered",
-            "getDomains", "getMBeanInfo", "getObjectInstance", "getAttribute", "getAttributes");
+    private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Shows a node in the MBean servers of this process, also in those that are created later. */
     public static void show(MonitoredNode node) {
@@ -45,27 +38,6 @@ public final class MetricsMBeanServerBuilder extends MBeanServerBuilder {
 
     @Override
     public MBeanServer newMBeanServer(String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
-        MBeanServer server = super.newMBeanServer(defaultDomain, outer, delegate);
-        NodeBeans beans = new NodeBeans(server);
-        return (MBeanServer) Proxy.newProxyInstance(MBeanServer.class.getClassLoader(),
-                new Class<?>[] {MBeanServer.class}, (proxy, method, arguments) -> {
-                    if (QUERIES.contains(method.getName()) && !isAboutJvm(arguments)) {
-                        beans.refresh();
-                    }
-                    return call(server, method, arguments);
-                });
-    }
-
-    /** A tool that watches only the JVM needs no report, and no beans for thousands of partitions. */
-    private static boolean isAboutJvm(Object @Nullable [] arguments) {
-        return arguments != null && arguments[0] instanceof ObjectName name && name.getDomain().startsWith("java.");
-    }
-
-    private static Object call(MBeanServer server, Method method, Object[] arguments) throws Throwable {
-        try {
-            return method.invoke(server, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
+        return NodeBeans.addTo(super.newMBeanServer(defaultDomain, outer, delegate), MAX_AGE_NANOS);
     }
 }

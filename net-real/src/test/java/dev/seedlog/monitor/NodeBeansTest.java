@@ -2,6 +2,7 @@ package dev.seedlog.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
+import javax.management.Query;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,14 +57,17 @@ class NodeBeansTest {
 
     @Test
     void beansComeAndGoWithTheirTopics() throws JMException {
-        MBeanServer server = MBeanServerFactory.newMBeanServer();
+        MBeanServer registered = MBeanServerFactory.newMBeanServer();
+        MBeanServer server = NodeBeans.addTo(registered, 0);
         NodeBeans.show(node);
-        NodeBeans beans = new NodeBeans(server, 0);
-        node.topics = List.of("orders");
-        beans.refresh();
+        node.topics = List.of("a:b");
         assertEquals(4, names(server).size());
+        for (ObjectName name : server.queryNames(null, null)) {
+            assertTrue(server.getMBeanInfo(name).getAttributes().length > 0, name::toString);
+        }
+        assertEquals(1, server.queryMBeans(null, Query.eq(Query.attr("high-watermark"), Query.value(7))).size());
+        assertEquals(Set.of(), names(registered), "no bean keeps memory between calls");
         node.topics = List.of();
-        beans.refresh();
         assertEquals(2, names(server).size());
     }
 
