@@ -67,6 +67,11 @@ public final class FetchSession {
         return epoch;
     }
 
+    /** The order for the latest request. */
+    FetchOrder order() {
+        return ofFollower && epoch % 2 == 0 ? FetchOrder.IN_SYNC_FIRST : FetchOrder.ROTATION;
+    }
+
     boolean belongsTo(Principal principal) {
         return owner.isSameUser(principal);
     }

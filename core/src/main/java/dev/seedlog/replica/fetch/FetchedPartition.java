@@ -34,6 +34,7 @@ public final class FetchedPartition {
     private @Nullable LogRead read;
     private int coldWaitMs = PendingFetch.COLD_WAIT_MS;
     private boolean throttled;
+    private boolean readerInSync;
     /** The aborted transactions; null unless the reader uses read_committed. */
     private @Nullable List<AbortedTransaction> aborted;
     private long highWatermark = UNKNOWN;
@@ -84,6 +85,15 @@ public final class FetchedPartition {
     void servedBy(ServedPartition newServed) {
         served = newServed;
         topic = newServed.log().partition().topic();
+    }
+
+    /** Whether the reader is a follower for which the high watermark waits. */
+    boolean isReaderInSync() {
+        return readerInSync;
+    }
+
+    void setReaderInSync(boolean isInSync) {
+        readerInSync = isInSync;
     }
 
     /** Removes the reference to the partition, before the result is sent to another shard. */

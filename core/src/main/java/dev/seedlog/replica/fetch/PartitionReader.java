@@ -94,6 +94,7 @@ public final class PartitionReader {
         for (SessionPartition partition : request.partitions()) {
             result.add(locate(request.reader(), partition));
         }
+        result.partitions().sort(request.order()::compare);
         return result;
     }
 
@@ -157,6 +158,7 @@ public final class PartitionReader {
         FetchedPartition found = new FetchedPartition(partition, error);
         if (error == ErrorCode.NONE) {
             found.servedBy(served);
+            found.setReaderInSync(reader.isFollower() && requireNonNull(leader).isInMaximalIsr(reader.brokerId()));
             if (wanted.lastFetchedEpoch() >= 0) {
                 checkDivergence(reader, found, served.log(), wanted);
                 if (reader.isFollower()

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The partitions that a shard reads for a fetch, in order.
+ * The partitions that a shard reads for a fetch.
  *
  * @param maxBytes the size limit of the whole response
  * @param mayCopy whether records may be copied into the heap now
  */
-record PartitionReads(List<SessionPartition> partitions, FetchReader reader, int maxBytes, BooleanSupplier mayCopy) {
+record PartitionReads(List<SessionPartition> partitions, FetchOrder order, FetchReader reader, int maxBytes,
+        BooleanSupplier mayCopy) {
 }

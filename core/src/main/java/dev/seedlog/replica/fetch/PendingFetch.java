@@ -7,7 +7,6 @@ import dev.seedlog.env.Timers;
 import dev.seedlog.replica.served.ServedPartition;
 import dev.seedlog.replica.served.Waiter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <li>The fetch is complete when all shards have read and there are min_bytes of records, or when a partition has an
  * error or another urgent result. Otherwise it waits. When a partition changes, its shard reads again.
  * <li>After max_wait_ms, the fetch completes with the records so far.
- * <li>The records are limited to max_bytes, in the session's order. The first batch is always returned whole, so that a
- * client with a small limit can continue.
+ * <li>The records are limited to max_bytes, in the {@link FetchOrder}. The first batch is always returned whole, so
+ * that a client with a small limit can continue.
  * </ol>
  *
  * <p>Each read of a partition takes a current grant. A later request may add partitions to the session while this one
@@ -43,6 +42,7 @@ public final class PendingFetch implements Waiter {
     private final boolean incremental;
     private final FetchReader reader;
     private final FetchLimits limits;
+    private final FetchOrder order;
     private final Receiver receiver;
     private final List<RemoteFetch> others = new ArrayList<>();
     private @Nullable Timer wait;
@@ -76,6 +76,7 @@ public final class PendingFetch implements Waiter {
         this.incremental = session.isIncremental();
         this.reader = reader;
         this.limits = limits;
+        this.order = session.order();
         this.receiver = receiver;
     }
 
@@ -159,7 +160,7 @@ public final class PendingFetch implements Waiter {
         if (!others.isEmpty()) {
             own.removeIf(SessionPartition::isElsewhere);
         }
-        return new PartitionReads(own, reader, limits.maxBytes(), () -> true);
+        return new PartitionReads(own, order, reader, limits.maxBytes(), () -> true);
     }
 
     private ShardFetchResult readAgain() {
@@ -288,7 +289,7 @@ public final class PendingFetch implements Waiter {
                 }
             }
         }
-        found.sort(Comparator.comparingLong(partition -> partition.requested().place()));
+        found.sort(order::compare);
         return found;
     }
 }

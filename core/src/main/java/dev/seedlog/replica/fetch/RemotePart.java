@@ -50,7 +50,8 @@ final class RemotePart {
 
         retireLast();
         last = new RemoteFetch(shards, shard,
-                new ShardFetchRequest(session.id(), session.isIncremental(), changed, forgotten, reader, limits),
+                new ShardFetchRequest(session.id(), session.isIncremental(), changed, forgotten, reader, limits,
+                        session.order()),
                 onResult);
         changed = new ArrayList<>();
         forgotten = new ArrayList<>();

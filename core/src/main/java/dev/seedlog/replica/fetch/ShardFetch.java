@@ -20,6 +20,7 @@ public final class ShardFetch implements Waiter {
     private final SessionPart part;
     private final FetchReader reader;
     private final FetchLimits limits;
+    private final FetchOrder order;
     private final boolean isIncremental;
     private final Clock clock;
     private final CopiesInTransit copies;
@@ -37,6 +38,7 @@ public final class ShardFetch implements Waiter {
         this.part = part;
         this.reader = request.reader();
         this.limits = request.limits();
+        this.order = request.order();
         this.isIncremental = request.isIncremental();
         this.clock = clock;
         this.rereads = new Rereads(timers, this::readAgain);
@@ -64,7 +66,7 @@ public final class ShardFetch implements Waiter {
 
     /** An unexpected exception fails all partitions, which completes the fetch. */
     private ShardFetchResult read(boolean isFirst) {
-        PartitionReads reads = new PartitionReads(part.active(), reader, limits.maxBytes(), copies::hasRoom);
+        PartitionReads reads = new PartitionReads(part.active(), order, reader, limits.maxBytes(), copies::hasRoom);
         try {
             return isFirst ? partitions.readFirst(reads) : partitions.readAgain(reads);
         } catch (RuntimeException | StackOverflowError e) {

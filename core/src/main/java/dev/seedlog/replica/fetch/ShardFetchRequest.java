@@ -10,5 +10,5 @@ import java.util.List;
  * @param changed the partitions that a request has named or a response has contained
  */
 public record ShardFetchRequest(int sessionId, boolean isIncremental, List<SessionPartition.Position> changed,
-        List<FetchTarget> forgotten, FetchReader reader, FetchLimits limits) {
+        List<FetchTarget> forgotten, FetchReader reader, FetchLimits limits, FetchOrder order) {
 }

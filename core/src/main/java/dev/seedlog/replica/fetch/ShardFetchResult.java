@@ -3,7 +3,7 @@ package dev.seedlog.replica.fetch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The partitions that one shard has read, in the order of the request. The receiver releases the records. */
+/** The partitions that one shard has read, in the {@link FetchOrder}. The receiver releases the records. */
 public final class ShardFetchResult {
 
     /** The results that another shard may send after this one. */

@@ -85,6 +85,11 @@ final class FollowerSession {
                 atDisk.isEmpty() ? Integer.MAX_VALUE : SHORT_WAIT_MS);
     }
 
+    /** Whether the leader has kept a session, in which it rotates the partitions. */
+    boolean isOpen() {
+        return epoch > 0;
+    }
+
     /** Makes the next fetch name all partitions, even those whose offsets have not changed. */
     void repeatAll() {
         repeatsAll = true;

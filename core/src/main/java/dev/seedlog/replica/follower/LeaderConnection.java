@@ -13,11 +13,14 @@ import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.RequestChannel;
 import dev.seedlog.wire.frame.ResponseHandler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A shard's connection to one leader. It is opened for the first request, and again after a backoff when it was closed.
  */
 final class LeaderConnection implements ChannelListener {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderConnection.class);
 
     /**
      * A response contains at least one whole batch, which can be as large as a request of a producer. This is less than
@@ -98,6 +101,15 @@ final class LeaderConnection implements ChannelListener {
     void redial() {
         close();
         retry.stop();
+    }
+
+    /** Closes the connection if an incomplete response holds memory, and has not grown since the last call. */
+    void closeIfStalled() {
+        if (channel != null && channel.pollStalled()) {
+            env.probes().hit("replica.response.stalled");
+            LOG.info("Closing the connection to {}: its response has stalled, and others wait for the memory", address);
+            close();
+        }
     }
 
     /** Closes the connection for good. */

@@ -183,6 +183,11 @@ final class ReplicaFetcher {
         changed.add(PartitionKey.of(partition));
     }
 
+    /** See {@link LeaderConnection#closeIfStalled}. */
+    void closeIfStalled() {
+        connection.closeIfStalled();
+    }
+
     void onRoomChanged() {
         session.repeatAll();
     }
@@ -319,6 +324,7 @@ final class ReplicaFetcher {
             throttle.took(partition, bytes.sizeBytes());
             metrics.fetched(partition.log().partition(), bytes.sizeBytes());
             fetchedBytes.mark(bytes.sizeBytes());
+            rotate(partition);
         } else if (partition.repair().isActive()) {
             partition.append(BufferSlice.EMPTY, gapsBelow(data));
         }
@@ -328,6 +334,13 @@ final class ReplicaFetcher {
     private static long gapsBelow(FetchResponse.PartitionData data) {
         GapsField gaps = GapsField.in(data);
         return gaps == null ? FollowedPartition.GAPS_UNKNOWN : gaps.belowOffset();
+    }
+
+    /** Without a session, the leader reads in the order of the request, whose end would starve (KIP-74). */
+    private void rotate(FollowedPartition partition) {
+        if (!session.isOpen() && partitions.remove(PartitionKey.of(partition), partition)) {
+            partitions.put(PartitionKey.of(partition), partition);
+        }
     }
 
     private void fail(FollowedPartition partition, ErrorCode error) {

@@ -2,8 +2,10 @@ package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.replica.metrics.BrokerTopicMetrics;
@@ -18,6 +20,8 @@ import java.util.function.LongSupplier;
 public final class ReplicaFetchers implements ReplicaFetcherManager {
 
     private static final int RESPONSES_IN_MEMORY = 4;
+    /** The time for which a stalled response may keep memory from those of other leaders. */
+    private static final long STALL_NANOS = Nanos.ofSeconds(1);
 
     /** A followed partition and its fetcher. */
     private record Followed(FollowedPartition partition, ReplicaFetcher fetcher) {
@@ -25,6 +29,7 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
 
     private final ShardEnv env;
     private final FrameBuffers buffers;
+    private final Timer stallCheck;
     private final FollowerSettings settings;
     private final LongSupplier brokerEpoch;
     private final ReplicationThrottle throttle;
@@ -47,6 +52,7 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
         this.env = env;
         this.buffers = new FrameBuffers(Math.min((long) RESPONSES_IN_MEMORY * settings.responseMaxBytes(),
                 env.shards().partOf(HeapShare.FOLLOWERS)), env.timers()).withinShareOf(env.shards());
+        this.stallCheck = env.timers().create("stalled responses", this::closeStalled);
         this.settings = settings;
         this.brokerEpoch = brokerEpoch;
     }
@@ -144,6 +150,9 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     @Override
     public void endTurn() {
         buffers.endTurn();
+        if (buffers.hasWaiters() && !stallCheck.armed()) {
+            stallCheck.startIn(STALL_NANOS);
+        }
         boolean idle = false;
         for (ReplicaFetcher fetcher : byLeader.values()) {
             fetcher.endTurn();
@@ -151,6 +160,12 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
         }
         if (idle) {
             byLeader.values().removeIf(ReplicaFetchers::stopIfEmpty);
+        }
+    }
+
+    private void closeStalled() {
+        if (buffers.hasWaiters()) {
+            byLeader.values().forEach(ReplicaFetcher::closeIfStalled);
         }
     }
 
@@ -176,6 +191,7 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
 
     @Override
     public void stop() {
+        stallCheck.stop();
         byLog.clear();
         byLeader.values().forEach(ReplicaFetcher::stop);
         byLeader.clear();

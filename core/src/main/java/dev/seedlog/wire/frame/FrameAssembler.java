@@ -44,6 +44,7 @@ public final class FrameAssembler {
     private @Nullable DirectBuffer resumed;
     private boolean needsMemory;
     private boolean resuming;
+    private boolean hasProgressed;
 
     /** Whether the owner has paused reads, and whether reads are paused for any reason. */
     private boolean held;
@@ -77,8 +78,16 @@ public final class FrameAssembler {
         return waiting == null ? 0 : waiting.byteArray().length;
     }
 
+    /** Whether an incomplete frame holds a buffer, and has received nothing since the last call. */
+    public boolean pollStalled() {
+        boolean isStalled = partial != null && !hasProgressed;
+        hasProgressed = false;
+        return isStalled;
+    }
+
     /** Processes received bytes. */
     public void onBytes(DirectBuffer buffer, int offset, int length) {
+        hasProgressed = true;
         if (closed) {
             return;
         }
@@ -280,6 +289,7 @@ public final class FrameAssembler {
             buffers.release(partial);
         }
         partial = larger;
+        hasProgressed = true;
         return true;
     }
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The buffers of a shard for frames that arrive in several pieces. Sizes are powers of two, and common ones are reused.
  *
  * <p>As a {@link FrameMemory} it grants the whole frame at once, which suits responses that this node has asked for.
- * Frames above the limit wait until buffers are released. The smallest never wait, because their memory is limited by
- * the number of connections.
+ * Frames above the limit wait in order until buffers are released. The smallest never wait, because their memory is
+ * limited by the number of connections.
  */
 public final class FrameBuffers implements FrameMemory {
 
@@ -41,6 +41,8 @@ public final class FrameBuffers implements FrameMemory {
     private long maxKeptBytes = KEPT_BYTES;
     private long keptBytes;
     private long usedBytes;
+    /** Released memory is kept for the waiting frames. Otherwise a fast peer would overtake them. */
+    private boolean isReserved;
     /** An allocation has failed since the last release. Each one takes the JVM half a second. */
     private boolean exhausted;
 
@@ -58,9 +60,9 @@ public final class FrameBuffers implements FrameMemory {
         }
     }
 
-    /** Keeps no more free buffers than half of a shard's share: clients and followers have a pool each. */
+    /** Keeps no more free buffers than a third of a shard's share: clients, followers and sends have one each. */
     public FrameBuffers withinShareOf(Shards shards) {
-        maxKeptBytes = Math.min(KEPT_BYTES, shards.partOf(HeapShare.POOLS) / 2);
+        maxKeptBytes = Math.min(KEPT_BYTES, shards.partOf(HeapShare.POOLS) / 3);
         return this;
     }
 
@@ -77,7 +79,7 @@ public final class FrameBuffers implements FrameMemory {
      */
     public @Nullable MutableDirectBuffer acquire(int sizeBytes, Runnable onFree) {
         int capacity = capacityFor(sizeBytes);
-        if (capacity > MIN_BYTES && isFull()) {
+        if (capacity > MIN_BYTES && (isFull() || isReserved)) {
             waiters.add(onFree);
             return null;
         }
@@ -168,6 +170,7 @@ public final class FrameBuffers implements FrameMemory {
             keep(freedThisTurn.get(i));
         }
         freedThisTurn.clear();
+        isReserved = hasWaiters() && !exhausted;
         exhausted = false;
         if (!waiters.isEmpty()) {
             wake.startIn(0);
@@ -186,6 +189,7 @@ public final class FrameBuffers implements FrameMemory {
     }
 
     private void wakeWaiters() {
+        isReserved = false;
         exhausted = false;
         for (int left = callbacks.size(); left > 0; left--) {
             callbacks.poll().run();
@@ -193,6 +197,11 @@ public final class FrameBuffers implements FrameMemory {
         for (int waiting = waiters.size(); waiting > 0 && !isFull(); waiting--) {
             waiters.poll().run();
         }
+    }
+
+    /** Whether a frame waits for memory. */
+    public boolean hasWaiters() {
+        return !waiters.isEmpty();
     }
 
     private boolean isFull() {

@@ -190,6 +190,11 @@ public final class RequestChannel {
     private record Pending(Api api, short version, int correlationId, long timeoutNanos, ResponseHandler handler) {
     }
 
+    /** See {@link FrameAssembler#pollStalled}. */
+    public boolean pollStalled() {
+        return frames.pollStalled();
+    }
+
     /** Handles the frames. */
     private final class Responses implements FrameHandler {
         @Override

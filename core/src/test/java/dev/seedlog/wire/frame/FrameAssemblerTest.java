@@ -102,6 +102,21 @@ class FrameAssemblerTest {
     }
 
     @Test
+    void aNewFrameDoesNotOvertakeOneThatWaits() {
+        buffers = new FrameBuffers(8_192, timers);
+        var first = buffers.acquire(8_000, () -> {});
+        assembler = assembler();
+        peer.deliver(stream("b".repeat(6_000)), 0, 500);
+        buffers.release(first);
+        buffers.endTurn();
+
+        assertNull(buffers.acquire(8_000, () -> {}));
+        clock.advanceMillis(1);
+        timers.expire();
+        assertFalse(peer.paused);
+    }
+
+    @Test
     void aFrameThatTheProcessHasNoMemoryForIsRejected() {
         buffers = new FrameBuffers(2 * LARGEST_BYTES, timers, FrameAssemblerTest::memoryOfTenThousand);
         byte[] header = ByteBuffer.allocate(4).putInt(20_000).array();
