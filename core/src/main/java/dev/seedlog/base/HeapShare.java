@@ -40,7 +40,7 @@ public enum HeapShare {
     CLEANER_KEYS(4, Kind.DIRECT),
     /** The responses that followers are receiving. */
     FOLLOWERS(5, Kind.DIRECT),
-    /** The free buffers that wait for the next frame. */
+    /** The free buffers that wait for the next frame or send. */
     POOLS(4, Kind.DIRECT),
     /** The records that are too large for their shard's parts of the other shares. The shards do not divide it. */
     LARGE_RECORDS(28, Kind.BORROWED);

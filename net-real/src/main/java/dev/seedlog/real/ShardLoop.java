@@ -1,5 +1,6 @@
 package dev.seedlog.real;
 
+import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.NodeControl;
@@ -16,6 +17,7 @@ import dev.seedlog.real.base.Inbox;
 import dev.seedlog.real.base.Parking;
 import dev.seedlog.real.disk.DiskTasks;
 import dev.seedlog.real.disk.RealDisk;
+import dev.seedlog.real.network.NetworkBuffers;
 import dev.seedlog.real.network.RealNetwork;
 import dev.seedlog.real.network.ShardSockets;
 import java.io.IOException;
@@ -72,8 +74,10 @@ final class ShardLoop {
         this.parking = parking;
         this.shards = shards;
         this.questions = new Inbox(parking);
+        // The frames of clients and of followers have the other thirds.
+        var buffers = new NetworkBuffers(options.receiveSlabBytes(), shards.partOf(HeapShare.POOLS) / 3);
         this.sockets = new ShardSockets(selector, new Inbox(parking), timers, options.sockets(),
-                options.sendLimitBytes(), options.receiveSlabBytes(), services.network());
+                options.sendLimitBytes(), buffers, services.network());
         this.diskTasks = new DiskTasks(services.lanes(), new Inbox(parking));
         this.disk = new RealDisk(services.lanes(), diskTasks, services.openFiles(), options.fileAccess());
     }

@@ -5,17 +5,26 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The buffers that the connections of a shard share. */
-final class NetworkBuffers {
+public final class NetworkBuffers {
 
     private static final int DISCARD_BYTES = 16 * 1024;
 
     private final ReceiveSlab slab;
-    private final SendArena arena = new SendArena();
+    private final SendArena arena;
+    private final long maxFreeTlsBytes;
     private final NioViews views = new NioViews();
     private @Nullable ByteBuffer discarded;
     private @Nullable TlsBuffers tls;
 
-    NetworkBuffers(int receiveSlabBytes) {
+    /**
+     * Creates the buffers of a shard.
+     *
+     * @param receiveSlabBytes the size of the receive buffer, and the limit for each turn
+     * @param maxFreeBytes the limit of the free buffers that are kept for later use
+     */
+    public NetworkBuffers(int receiveSlabBytes, long maxFreeBytes) {
+        this.maxFreeTlsBytes = maxFreeBytes / 2;
+        this.arena = new SendArena(maxFreeBytes - maxFreeTlsBytes);
         this.slab = new ReceiveSlab(receiveSlabBytes);
     }
 
@@ -43,7 +52,7 @@ final class NetworkBuffers {
     /** The buffers for TLS, which exist from the first use on. */
     TlsBuffers tls() {
         if (tls == null) {
-            tls = new TlsBuffers();
+            tls = new TlsBuffers(maxFreeTlsBytes);
         }
         return tls;
     }

@@ -22,8 +22,14 @@ final class SendArena {
     private final ArrayDeque<SendChunk> freeChunks = new ArrayDeque<>();
     private final ArrayDeque<RegionPart> freeRegionParts = new ArrayDeque<>();
     private final ByteBuffer[] views = new ByteBuffer[MAX_VIEWS];
+    private final int maxFreeChunks;
     private SendChunk current = new SendChunk(CHUNK_BYTES);
     private int usedChunks = 1;
+
+    /** Creates an arena that keeps up to so many bytes of free chunks. */
+    SendArena(long maxFreeBytes) {
+        this.maxFreeChunks = (int) Math.min(MAX_FREE_CHUNKS, maxFreeBytes / CHUNK_BYTES);
+    }
 
     /** Whether many chunks have unsent bytes. */
     boolean isCrowded() {
@@ -67,7 +73,7 @@ final class SendArena {
     private void freePartOf(SendChunk chunk) {
         if (chunk.freePart() && chunk != current) {
             usedChunks--;
-            if (freeChunks.size() < MAX_FREE_CHUNKS) {
+            if (freeChunks.size() < maxFreeChunks) {
                 freeChunks.push(chunk);
             } else {
                 chunk.destroy();

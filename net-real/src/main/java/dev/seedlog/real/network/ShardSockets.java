@@ -59,16 +59,16 @@ public final class ShardSockets {
     /**
      * @param inbox the results of helper threads and other shards, for the network phase
      * @param sendLimitBytes the limit of queued bytes of a connection
-     * @param receiveSlabBytes the size of the receive buffer, and the limit for each turn
+     * @param buffers the buffers of this shard alone
      */
     public ShardSockets(Selector selector, Inbox inbox, Timers timers, SocketSettings settings,
-            int sendLimitBytes, int receiveSlabBytes, NetworkServices services) {
+            int sendLimitBytes, NetworkBuffers buffers, NetworkServices services) {
         this.selector = selector;
         this.inbox = inbox;
         this.timers = timers;
         this.settings = settings;
         this.sendLimitBytes = sendLimitBytes;
-        this.buffers = new NetworkBuffers(receiveSlabBytes);
+        this.buffers = buffers;
         this.services = services;
     }
 

@@ -25,8 +25,14 @@ final class TlsBuffers {
     private final ByteBuffer[] regionViews = {region};
     private final ByteBuffer[] decrypted = new ByteBuffer[2];
     /** Unsent encrypted bytes have an arena of their own, because they are sent while views of the other are in use. */
-    private final SendArena unsent = new SendArena();
+    private final SendArena unsent;
+    private final long maxFreeRecords;
     private final ArrayDeque<ByteBuffer> records = new ArrayDeque<>();
+
+    TlsBuffers(long maxFreeBytes) {
+        this.unsent = new SendArena(maxFreeBytes / 2);
+        this.maxFreeRecords = Math.min(MAX_KEPT, maxFreeBytes / 2 / RECORD_BYTES);
+    }
 
     /** Encrypted input; empty. */
     ByteBuffer received() {
@@ -71,7 +77,7 @@ final class TlsBuffers {
 
     /** Takes a buffer back. */
     void free(ByteBuffer record) {
-        if (records.size() < MAX_KEPT) {
+        if (records.size() < maxFreeRecords) {
             records.push(record);
         }
     }
