@@ -19,6 +19,11 @@ public interface Disk {
         return Integer.MAX_VALUE;
     }
 
+    /** Occupies a descriptor; null if the process has none left, or if this disk needs none. */
+    default @Nullable SpareDescriptor tryHoldDescriptor() {
+        return null;
+    }
+
     /** Opens a file. */
     DiskFile open(String path, OpenMode mode);
 

@@ -90,7 +90,7 @@ final class FlushTracker {
     }
 
     private CheckpointFile newEpochsFile() {
-        return new CheckpointFile(log.context.disk(), log.context.flushQueue(), log.directory,
+        return new CheckpointFile(log.context.flushQueue(), log.directory,
                 LogFileNames.LEADER_EPOCHS, this::encodeEpochs);
     }
 
@@ -328,7 +328,7 @@ final class FlushTracker {
 
     private void flushIdentity() {
         if (state != State.STOPPED) {
-            DiskFile metadata = PartitionMetadata.open(log.context.disk(), log.directory);
+            DiskFile metadata = PartitionMetadata.open(log.context.flushQueue().disk(), log.directory);
             log.context.flushQueue().flush(metadata, (generation, end, failure) -> {
                 metadata.close();
                 onOperation(failure);
@@ -389,7 +389,7 @@ final class FlushTracker {
                 metadataOperations++;
                 String path = log.snapshots.path(snapshot.offset());
                 replacements.removeIf(FileReplacement::isComplete);
-                replacements.add(FileReplacement.start(log.context.disk(), log.context.flushQueue(), log.directory,
+                replacements.add(FileReplacement.start(log.context.flushQueue(), log.directory,
                         path.substring(log.directory.length() + 1), snapshot.bytes(), this::onMetadata));
                 log.snapshots.add(snapshot.offset());
             }

@@ -118,7 +118,7 @@ final class InventoryFile {
             return;
         }
         if (file == null) {
-            file = new CheckpointFile(log.context.disk(), log.context.flushQueue(), log.directory,
+            file = new CheckpointFile(log.context.flushQueue(), log.directory,
                     LogFileNames.SEGMENTS, this::encode);
         }
         writes++;

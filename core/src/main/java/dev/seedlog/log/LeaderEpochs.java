@@ -59,7 +59,7 @@ public final class LeaderEpochs {
 
     /** Replaces the file of a partition's directory durably. */
     public void store(LogContext context, String directory, DiskDone done) {
-        FileReplacement.start(context.disk(), context.flushQueue(), directory, LogFileNames.LEADER_EPOCHS,
+        FileReplacement.start(context.flushQueue(), directory, LogFileNames.LEADER_EPOCHS,
                 encode(entries), done);
     }
 

@@ -5,7 +5,7 @@ import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
-import dev.seedlog.log.segment.ReclaimingDisk;
+import dev.seedlog.log.file.ReclaimingDisk;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.server.shard.ApiRouting;
@@ -36,7 +36,7 @@ public final class BrokerProgram implements NodeProgram {
 
     @Override
     public ShardProgram createShard(ShardEnv given, NodeControl control) {
-        ShardEnv env = ReclaimingDisk.addTo(given);
+        ShardEnv env = ReclaimingDisk.addTo(given, NodeLimits.of(given, config).descriptors());
         return env.shards().self() == ApiRouting.FIRST_SHARD
                 ? new NodeShard(config, codecs, observer, env, control)
                 : new WorkerShard(config, codecs, env, control);

@@ -8,6 +8,7 @@ import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.env.SpareDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,15 @@ final class ShardDisk implements Disk {
     @Override
     public int maxOpenFiles() {
         return disk.descriptors().max();
+    }
+
+    @Override
+    public @Nullable SpareDescriptor tryHoldDescriptor() {
+        if (!disk.descriptors().hasFree(io.process())) {
+            return null;
+        }
+        io.process().addOpenFiles(1);
+        return () -> io.process().addOpenFiles(-1);
     }
 
     private void requireDescriptor(String path) {

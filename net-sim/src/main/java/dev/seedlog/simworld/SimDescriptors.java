@@ -8,10 +8,25 @@ public final class SimDescriptors {
 
     private int max = Integer.MAX_VALUE;
     private int rejectedOpens;
+    private int foreign;
 
     /** Sets the limit, also for running processes. */
     public void limit(int newMax) {
         max = newMax;
+    }
+
+    /** Lets a library take the descriptors that the process has left, until {@link #vacate}. */
+    void exhaust(SimProcess process) {
+        foreign = Math.max(foreign, max - process.descriptors());
+    }
+
+    /** Returns the descriptors of {@link SimNode#exhaustDescriptors}. */
+    public void vacate() {
+        foreign = 0;
+    }
+
+    boolean hasFree(SimProcess process) {
+        return process.descriptors() < max - foreign;
     }
 
     int max() {
@@ -24,7 +39,7 @@ public final class SimDescriptors {
     }
 
     @Nullable DiskException failureOfOpen(String path, SimProcess process) {
-        if (process.descriptors() < max) {
+        if (hasFree(process)) {
             return null;
         }
         rejectedOpens++;

@@ -180,6 +180,11 @@ public final class SimNode {
         machine.setMemory(bytes);
     }
 
+    /** Lets a library in the running process take all free descriptors, until {@link SimDescriptors#vacate}. */
+    public void exhaustDescriptors() {
+        disk().descriptors().exhaust(requireNonNull(process));
+    }
+
     /** The value of a total of the last process. */
     public long total(NodeTotal total) {
         return process == null ? 0 : process.addTo(total, 0);

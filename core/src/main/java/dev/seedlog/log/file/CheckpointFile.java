@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckpointFile {
 
-    private final Disk disk;
     private final DiskQueue queue;
     private final String directory;
     private final String name;
@@ -26,12 +25,11 @@ public final class CheckpointFile {
 
     /** Creates a checkpoint. {@code content} returns its bytes when a write begins. */
     public CheckpointFile(Disk disk, String directory, String name, Supplier<byte[]> content) {
-        this(disk, DiskQueue.unlimited(), directory, name, content);
+        this(DiskQueue.unlimited(disk), directory, name, content);
     }
 
     /** Creates a checkpoint whose writes wait for room in a queue. */
-    public CheckpointFile(Disk disk, DiskQueue queue, String directory, String name, Supplier<byte[]> content) {
-        this.disk = disk;
+    public CheckpointFile(DiskQueue queue, String directory, String name, Supplier<byte[]> content) {
         this.queue = queue;
         this.directory = directory;
         this.name = name;
@@ -56,7 +54,7 @@ public final class CheckpointFile {
     }
 
     private void begin() {
-        replacement = FileReplacement.start(disk, queue, directory, name, content.get(), this::onReplaced);
+        replacement = FileReplacement.start(queue, directory, name, content.get(), this::onReplaced);
         writing = true;
         List<DiskDone> taken = waiting;
         waiting = served;

@@ -1,6 +1,7 @@
 package dev.seedlog.log.file;
 
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
@@ -16,16 +17,24 @@ public final class DiskQueue {
 
     /** Each returns false if it has to wait on. */
     private final ArrayDeque<BooleanSupplier> waiting = new ArrayDeque<>(0);
+    private final Disk disk;
     private int maxRunning;
     private int running;
+    private boolean isRetryScheduled;
 
-    public DiskQueue(int maxRunning) {
+    public DiskQueue(Disk disk, int maxRunning) {
+        this.disk = disk instanceof ReclaimingDisk reclaiming ? reclaiming.withoutSpares() : disk;
         this.maxRunning = maxRunning;
     }
 
-    /** A queue in which no operation waits, for files whose number does not grow with the partitions. */
-    public static DiskQueue unlimited() {
-        return new DiskQueue(Integer.MAX_VALUE);
+    /** A queue that only waits for descriptors, for files whose number does not grow with the partitions. */
+    public static DiskQueue unlimited(Disk disk) {
+        return new DiskQueue(disk, Integer.MAX_VALUE);
+    }
+
+    /** The disk on which the operations of this queue open their files. */
+    public Disk disk() {
+        return disk;
     }
 
     /** Changes the limit, which must be positive. Waiting operations notice that when a running one ends. */
@@ -40,7 +49,7 @@ public final class DiskQueue {
 
     /**
      * Runs {@code start} now or when there is room. It may call {@link #flush} or {@link #prefetch} once. If it finds
-     * no descriptor, it runs again when a running operation has ended.
+     * no descriptor, it runs again later.
      *
      * @param onLateFailure gets the exception of a start that has waited
      * @throws DiskException if a start fails that has not waited
@@ -64,11 +73,20 @@ public final class DiskQueue {
             start.run();
             return true;
         } catch (DiskException e) {
-            if (e.kind() != DiskException.Kind.TOO_MANY_OPEN_FILES || running == 0) {
+            if (e.kind() != DiskException.Kind.TOO_MANY_OPEN_FILES || !(disk instanceof ReclaimingDisk reclaiming)) {
                 throw e;
+            }
+            if (!isRetryScheduled) {
+                isRetryScheduled = true;
+                reclaiming.retryLater(this::retry);
             }
             return false;
         }
+    }
+
+    private void retry() {
+        isRetryScheduled = false;
+        startWaiting();
     }
 
     /** Calls back when this full queue has room again. */

@@ -49,13 +49,12 @@ public final class FileReplacement {
      * @throws DiskException if the first write fails; then {@code done} is not called
      */
     public static FileReplacement start(Disk disk, String directory, String name, byte[] content, DiskDone done) {
-        return start(disk, DiskQueue.unlimited(), directory, name, content, done);
+        return start(DiskQueue.unlimited(disk), directory, name, content, done);
     }
 
     /** Starts a replacement when the queue has room for its flush. */
-    public static FileReplacement start(Disk disk, DiskQueue queue, String directory, String name, byte[] content,
-            DiskDone done) {
-        FileReplacement replacement = new FileReplacement(disk, directory, directory + "/" + name, done);
+    public static FileReplacement start(DiskQueue queue, String directory, String name, byte[] content, DiskDone done) {
+        FileReplacement replacement = new FileReplacement(queue.disk(), directory, directory + "/" + name, done);
         queue.submit(() -> replacement.write(queue, content), failure -> replacement.end(State.FAILED, failure));
         return replacement;
     }

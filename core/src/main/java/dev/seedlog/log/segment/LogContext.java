@@ -13,6 +13,7 @@ import dev.seedlog.log.file.DirectoryCheckpoints;
 import dev.seedlog.log.file.DirectoryHealth;
 import dev.seedlog.log.file.DiskQueue;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.ReclaimingDisk;
 import dev.seedlog.metric.MetricTimer;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -50,12 +51,12 @@ public final class LogContext {
         this.checkpoints = checkpoints;
         this.random = env.random().fork("log");
         this.scan = new BatchScan(env.faults());
-        this.flushQueue = new DiskQueue(limits.files().maxFlushes());
-        this.openFiles = new OpenLogFiles(limits.files(), flushQueue, env.timers());
+        this.flushQueue = new DiskQueue(env.disk(), limits.files().maxFlushes());
+        this.prefetchQueue = new DiskQueue(env.disk(), limits.files().maxPrefetches());
+        this.openFiles = new OpenLogFiles(limits.files(), flushQueue, prefetchQueue, env.timers());
         if (env.disk() instanceof ReclaimingDisk reclaiming) {
-            reclaiming.reclaimFrom(openFiles);
+            reclaiming.reclaimFrom(openFiles::shrink);
         }
-        this.prefetchQueue = new DiskQueue(limits.files().maxPrefetches());
         this.rolls = new PendingRolls(limits.files().maxIdleFiles());
         this.segments = new SegmentBudget(limits.segmentHeapBytes(), env.clock());
         this.flushes = new MetricTimer(env.clock()::nanoTime);

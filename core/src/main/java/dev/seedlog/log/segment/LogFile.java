@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.FileRegion;
+import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.DiskFile;
@@ -40,7 +41,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
     static LogFile open(LogContext context, String path, OpenMode mode) {
         LogFile file = new LogFile(context, path);
-        file.open(mode);
+        file.open(context.disk(), mode);
         return file;
     }
 
@@ -49,8 +50,8 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         return new LogFile(context, path);
     }
 
-    private void open(OpenMode mode) {
-        open = context.disk().open(path, mode);
+    private void open(Disk disk, OpenMode mode) {
+        open = disk.open(path, mode);
         used = true;
         openFiles.opened(this);
     }
@@ -62,12 +63,16 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
     }
 
     private DiskFile file() {
+        return file(context.disk());
+    }
+
+    private DiskFile file(Disk disk) {
         requireNotClosed();
         used = true;
         if (open == null) {
             context.probes().hit("log.file.reopened");
             // A file that was deleted meanwhile is empty then, and the next read finds that damage.
-            open(OpenMode.CREATE);
+            open(disk, OpenMode.CREATE);
         }
         return requireNonNull(open);
     }
@@ -195,7 +200,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
             if (closed) {
                 flushClosed(done);
             } else {
-                startFlush(file(), done);
+                startFlush(file(context.flushQueue().disk()), done);
             }
         }, failure -> done.onFlushed(truncationGeneration(), 0, failure));
     }
@@ -206,7 +211,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
             done.onFlushed(earlierTruncations, 0, null);
             return;
         }
-        DiskFile file = context.disk().open(path, OpenMode.READ_WRITE);
+        DiskFile file = context.flushQueue().disk().open(path, OpenMode.READ_WRITE);
         try {
             startFlush(file, done);
         } finally {

@@ -55,24 +55,28 @@ final class OpenLogFiles {
 
     private final HeldFiles held = new HeldFiles();
     private final DiskQueue flushes;
+    private final DiskQueue prefetches;
     private final Timer shortageEnd;
     private final Timer sweep;
     private final List<Entry> open = new ArrayList<>();
     private FileLimits limits;
     private int hand;
 
-    OpenLogFiles(FileLimits usual, DiskQueue flushes, Timers timers) {
+    OpenLogFiles(FileLimits usual, DiskQueue flushes, DiskQueue prefetches, Timers timers) {
         this.flushes = flushes;
+        this.prefetches = prefetches;
         this.limits = usual;
         this.sweep = timers.create("unused files", this::closeUnused);
         this.shortageEnd = timers.create("descriptor shortage", () -> {
             limits = usual;
             flushes.limitTo(usual.maxFlushes());
+            prefetches.limitTo(usual.maxPrefetches());
         });
     }
 
+    /** During a shortage, a client that does not read must not keep the last descriptors. */
     boolean canHoldFile() {
-        return held.isBelow(limits.maxHeldFiles());
+        return !shortageEnd.armed() && held.isBelow(limits.maxHeldFiles());
     }
 
     /** Limits the files to half of those that are open, for a minute. Returns whether one was closed. */
@@ -81,6 +85,7 @@ final class OpenLogFiles {
         limits = new FileLimits(before / 2, limits.wantedFiles());
         // A file whose flush starts at once cannot be closed.
         flushes.limitTo(Math.max(1, Math.min(limits.maxFlushes(), before / SHORTAGE_FLUSHES_PART)));
+        prefetches.limitTo(1);
         shortageEnd.startIn(SHORTAGE_NANOS);
         closeInUseAbove(before / 2, null);
         return open.size() < before;

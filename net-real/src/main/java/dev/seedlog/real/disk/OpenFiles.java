@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The open files of a node. They are closed after a failure, so that no lock remains in the process. */
 public final class OpenFiles {
 
-    /** An open file, or a lock. */
+    /** An open file, a lock, or a spare descriptor. */
     interface Entry {
 
-        /** Closes the file, even if it is in use, and removes it from the open files. */
+        /** Closes the file, even if it is in use. */
         void closeNow();
     }
 

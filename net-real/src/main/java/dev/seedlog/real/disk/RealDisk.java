@@ -10,10 +10,12 @@ import dev.seedlog.env.DiskException.Kind;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.env.SpareDescriptor;
 import dev.seedlog.real.base.NioViews;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /** The file system for one shard. */
@@ -52,6 +55,22 @@ public final class RealDisk implements Disk {
     @Override
     public int maxOpenFiles() {
         return DescriptorLimit.VALUE;
+    }
+
+    @Override
+    public @Nullable SpareDescriptor tryHoldDescriptor() {
+        try {
+            // Unlike a file, an unconnected socket needs no path and keeps no volume mounted.
+            SocketChannel socket = SocketChannel.open();
+            OpenFiles.Entry entry = () -> CloseHelper.quietClose(socket);
+            openFiles.add(entry);
+            return () -> {
+                openFiles.remove(entry);
+                entry.closeNow();
+            };
+        } catch (IOException e) {
+            return null;
+        }
     }
 
     @Override

@@ -163,7 +163,7 @@ class DescriptorsTest extends SingleNodeTest {
         createTopic("t", PARTITIONS, "segment.ms", "1");
         cluster.runFor(Duration.ofSeconds(1));
 
-        node.disk().descriptors().limit(PARTITIONS + 10);
+        node.machine().exhaustDescriptors();
         produceToAll(0);
         produceToAll(1);
         node.stop().powerCut();
@@ -183,5 +183,23 @@ class DescriptorsTest extends SingleNodeTest {
 
         assertAllBeginAt(1, DataPath.fetch(client, fetchAll(1)));
         assertTrue(node.disk().descriptors().rejectedOpens() > 0);
+    }
+
+    @Test
+    void shardsWithoutFilesToCloseOutlastALibraryThatTakesEveryDescriptor() {
+        createTopic("t", PARTITIONS, "segment.ms", "1");
+        produceToAll(0);
+        for (int offset = 1; offset < 4; offset++) {
+            for (int i = 0; i < 100; i++) {
+                node.machine().exhaustDescriptors();
+                cluster.runFor(Duration.ofMillis(100));
+            }
+            produceToAll(offset);
+            assertAllBeginAt(offset, DataPath.fetch(client, fetchAll(offset)));
+        }
+        node.disk().descriptors().vacate();
+        node.stop().powerCut();
+        startAgain();
+        assertAllBeginAt(3, DataPath.fetch(client, fetchAll(3)));
     }
 }

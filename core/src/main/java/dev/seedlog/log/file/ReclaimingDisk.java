@@ -1,8 +1,5 @@
-package dev.seedlog.log.segment;
+package dev.seedlog.log.file;
 
-import dev.seedlog.base.Nanos;
-import dev.seedlog.base.RepeatedEvents;
-import dev.seedlog.env.Clock;
 import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.DiskDone;
@@ -11,45 +8,50 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.ShardEnv;
-import dev.seedlog.env.Timers;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A shard's disk that closes log files and retries when the process has no descriptor left. The node's own budgets
  * prevent that, but it shares the limit with libraries, and with the application in which it may be embedded.
  *
- * <p>The flush of a directory waits for a descriptor. Other operations fail only if the shard has no file to close.
+ * <p>Flushes and the other work of a {@link DiskQueue} wait for a descriptor. An append or a read cannot wait, so it
+ * takes a spare one from the {@link DescriptorReserve} if the shard has no file to close.
  */
 public final class ReclaimingDisk implements Disk {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReclaimingDisk.class);
-    private static final long RETRY_NANOS = Nanos.ofMillis(10);
-
     private final Disk disk;
-    private final Clock clock;
-    private final Timers timers;
-    private final List<OpenLogFiles> pools = new ArrayList<>();
-    private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
+    private final DescriptorReserve reserve;
+    private final boolean takesSpares;
 
-    private ReclaimingDisk(ShardEnv env) {
-        this.disk = env.disk();
-        this.clock = env.clock();
-        this.timers = env.timers();
+    private ReclaimingDisk(Disk disk, DescriptorReserve reserve, boolean takesSpares) {
+        this.disk = disk;
+        this.reserve = reserve;
+        this.takesSpares = takesSpares;
     }
 
-    /** The environment with such a disk. Each {@link LogContext} in it offers its files. */
-    public static ShardEnv addTo(ShardEnv env) {
-        return new ShardEnv(env.clock(), env.timers(), env.random(), env.network(), new ReclaimingDisk(env),
-                env.shards(), env.faults(), env.probes());
+    /** The environment with such a disk, on a node that may use so many descriptors. */
+    public static ShardEnv addTo(ShardEnv env, long descriptors) {
+        Disk disk = new ReclaimingDisk(env.disk(), new DescriptorReserve(env, descriptors), true);
+        return new ShardEnv(env.clock(), env.timers(), env.random(), env.network(), disk, env.shards(), env.faults(),
+                env.probes());
     }
 
-    void reclaimFrom(OpenLogFiles pool) {
-        pools.add(pool);
+    /** Offers a pool of files. {@code closeFiles} returns whether it has closed any. */
+    public void reclaimFrom(BooleanSupplier closeFiles) {
+        reserve.addPool(closeFiles);
+    }
+
+    /** This disk for work that can wait. */
+    Disk withoutSpares() {
+        return new ReclaimingDisk(disk, reserve, false);
+    }
+
+    /** Runs work again that has found no descriptor. */
+    void retryLater(Runnable work) {
+        reserve.await(work);
     }
 
     @Override
@@ -63,6 +65,7 @@ public final class ReclaimingDisk implements Disk {
     }
 
     private <T> T retry(Supplier<T> operation) {
+        reserve.refill();
         while (true) {
             try {
                 return operation.get();
@@ -78,8 +81,8 @@ public final class ReclaimingDisk implements Disk {
     public void flushDirectory(String directory, DiskDone done) {
         disk.flushDirectory(directory, failure -> {
             if (failure != null && failure.kind() == DiskException.Kind.TOO_MANY_OPEN_FILES) {
-                reclaim();
-                timers.create("directory flush", () -> flushAgain(directory, done)).startIn(RETRY_NANOS);
+                reserve.closeFiles();
+                retryLater(() -> flushAgain(directory, done));
             } else {
                 done.onDone(failure);
             }
@@ -94,15 +97,9 @@ public final class ReclaimingDisk implements Disk {
         }
     }
 
-    /** Returns whether a file was closed. */
+    /** Returns whether a descriptor was freed. */
     private boolean reclaim() {
-        warnings.add(clock.nanoTime(), "The process has no file descriptor left",
-                ": closing log files. Raise its limit (ulimit -n), or lower seedlog.max.open.files.");
-        boolean closedAny = false;
-        for (OpenLogFiles pool : pools) {
-            closedAny |= pool.shrink();
-        }
-        return closedAny;
+        return reserve.closeFiles() || takesSpares && reserve.releaseSpare();
     }
 
     @Override
