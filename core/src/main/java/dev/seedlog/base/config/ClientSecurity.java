@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClientSecurity(@Nullable TlsConfig tls, @Nullable NodeLogin login) {
 
+    /** Neither TLS nor a login. */
+    public static final ClientSecurity NONE = new ClientSecurity(null, null);
+
     private static final String PROTOCOL = "security.protocol";
     private static final String MECHANISM = "sasl.mechanism";
     private static final String MECHANISMS = "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512";

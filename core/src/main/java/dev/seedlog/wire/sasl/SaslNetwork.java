@@ -2,11 +2,13 @@ package dev.seedlog.wire.sasl;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.base.config.ClientSecurity;
 import dev.seedlog.base.config.NodeLogin;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.ForwardingNetwork;
 import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.TlsNetwork;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +35,20 @@ public final class SaslNetwork extends ForwardingNetwork {
     /** An environment with such a network. */
     public static ShardEnv of(ShardEnv env, SaslCredentials credentials) {
         return of(env, () -> credentials);
+    }
+
+    /**
+     * The environment of a client, whose connections use TLS and log in as configured.
+     *
+     * @throws dev.seedlog.env.NetworkException if the keys or certificates cannot be loaded
+     */
+    public static ShardEnv ofClient(ShardEnv plain, ClientSecurity security) {
+        if (security.tls() == null) {
+            return of(plain, security.login());
+        }
+        String tlsName = "client";
+        plain.network().useTls(tlsName, security.tls());
+        return of(TlsNetwork.of(plain, tlsName), security.login());
     }
 
     /** An environment whose connections log in with the credentials that are current when they are opened. */

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,7 @@ public final class LiveRun implements NodeProgram {
     private final FaultInjector troubles;
     private final Runnable over;
     private @Nullable Recorder recorder;
+    private BooleanSupplier isEndRequested = () -> false;
     private boolean converged;
     private long beganMillis;
     private volatile String activity = "starting";
@@ -94,6 +96,12 @@ public final class LiveRun implements NodeProgram {
         this.plan = plan;
         this.troubles = troubles;
         this.over = over;
+    }
+
+    /** Ends the work before its planned time, as soon as a condition holds. */
+    public LiveRun endingWhen(BooleanSupplier condition) {
+        isEndRequested = condition;
+        return this;
     }
 
     /** The history. Only call this after the run. */
@@ -186,7 +194,7 @@ public final class LiveRun implements NodeProgram {
             activity = state.name().toLowerCase(Locale.ROOT) + ", " + counts().acked() + " records acknowledged";
             switch (state) {
                 case WORKING -> {
-                    if (now - beganNanos >= plan.nanos) {
+                    if (now - beganNanos >= plan.nanos || isEndRequested.getAsBoolean()) {
                         workload.end();
                         troubles.end();
                         become(State.HEALING);

@@ -4,9 +4,6 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.ClientSecurity;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.ConfigException;
-import dev.seedlog.cli.ConfigProviders;
-import dev.seedlog.cli.PropertiesFile;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -80,12 +77,9 @@ final class ConnectionOptions {
     }
 
     private Map<String, ConfigEntry> properties(Map<String, String> environment) {
-        Map<String, ConfigEntry> properties = new LinkedHashMap<>();
         String named = file != null ? file.toString() : environment.getOrDefault(FILE_VARIABLE, "");
-        if (!named.isEmpty()) {
-            ConfigProviders.resolve(read(Path.of(named)), environment)
-                    .forEach(entry -> properties.put(entry.name(), entry));
-        }
+        Map<String, ConfigEntry> properties =
+                named.isEmpty() ? new LinkedHashMap<>() : ClientProperties.read(Path.of(named), environment);
         overrides.forEach((key, value) -> {
             // A file is shared with other clients, but a key on the command line is meant for this one.
             if (!USED_KEYS.matcher(key).matches()) {
@@ -95,14 +89,6 @@ final class ConnectionOptions {
             properties.put(key, new ConfigEntry(key, value, "-X"));
         });
         return properties;
-    }
-
-    private static List<ConfigEntry> read(Path file) {
-        try {
-            return PropertiesFile.read(file);
-        } catch (IOException e) {
-            throw new ConfigException("cannot read the client properties " + file + ": " + CommandFailure.reason(e));
-        }
     }
 
     private List<HostPort> bootstrap(Map<String, ConfigEntry> properties, Map<String, String> environment) {

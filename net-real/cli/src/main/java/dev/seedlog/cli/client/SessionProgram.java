@@ -1,7 +1,6 @@
 package dev.seedlog.cli.client;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ClusterClient;
 import dev.seedlog.client.admin.AdminClient;
@@ -10,7 +9,6 @@ import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
-import dev.seedlog.env.TlsNetwork;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.wire.ErrorCode;
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** The clients of a session. Only the session's event loop may use them. */
 public final class SessionProgram implements ShardProgram {
 
-    private static final String TLS_NAME = "client";
     private static final long MIN_BACKOFF_NANOS = Nanos.ofMillis(20);
     private static final long MAX_BACKOFF_NANOS = Nanos.ofSeconds(1);
 
@@ -39,11 +36,7 @@ public final class SessionProgram implements ShardProgram {
      * @throws NetworkException if the keys or certificates cannot be loaded
      */
     SessionProgram(ShardEnv plain, NodeControl control, ConnectionSettings settings, Consumer<CommandFailure> fatal) {
-        TlsConfig tls = settings.security().tls();
-        if (tls != null) {
-            plain.network().useTls(TLS_NAME, tls);
-        }
-        this.env = SaslNetwork.of(tls == null ? plain : TlsNetwork.of(plain, TLS_NAME), settings.security().login());
+        this.env = SaslNetwork.ofClient(plain, settings.security());
         this.control = control;
         this.failures = new ConnectionFailures(settings, fatal);
         long timeoutNanos = settings.timeout().toNanos();

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.cli;
 
 import dev.seedlog.base.HostPort;
+import dev.seedlog.base.config.ClientSecurity;
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.real.NodeListener;
@@ -17,8 +18,10 @@ import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.ReportJson;
 import dev.seedlog.sim.report.Violation;
 import dev.seedlog.sim.storm.LogFileEvents;
+import dev.seedlog.wire.sasl.SaslNetwork;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +43,8 @@ final class LiveClients {
     private final boolean json;
     private Map<Integer, Path> logs = Map.of();
     private TimelineOption page = new TimelineOption();
+    private ClientSecurity security = ClientSecurity.NONE;
+    private @Nullable Path stopFile;
 
     /**
      * @param history receives the history
@@ -54,6 +59,18 @@ final class LiveClients {
     /** Adds the log files of the nodes, by id. */
     LiveClients withLogs(Map<Integer, Path> files) {
         logs = files;
+        return this;
+    }
+
+    /** Lets the clients use TLS and log in. */
+    LiveClients withSecurity(ClientSecurity ofClients) {
+        security = ofClients;
+        return this;
+    }
+
+    /** Ends the work as soon as this file exists. */
+    LiveClients withStopFile(@Nullable Path file) {
+        stopFile = file;
         return this;
     }
 
@@ -73,8 +90,10 @@ final class LiveClients {
     int run(LiveRun.Plan plan, FaultInjector troubles, Supplier<List<String>> ending) throws IOException {
         CountDownLatch over = new CountDownLatch(1);
         Listener listener = new Listener(over);
-        LiveRun live = new LiveRun(plan, troubles, over::countDown);
-        RealNode node = RealNode.start(RealNodeOptions.named(spec.name()), live, listener);
+        LiveRun live = new LiveRun(plan, troubles, over::countDown)
+                .endingWhen(() -> stopFile != null && Files.exists(stopFile));
+        RealNode node = RealNode.start(RealNodeOptions.named(spec.name()),
+                (env, control) -> live.createShard(SaslNetwork.ofClient(env, security), control), listener);
         long beganNanos = System.nanoTime();
         ProgressLine progress = ProgressLine.start(spec.commandLine().getErr(),
                 () -> new ProgressLine.Status((double) (System.nanoTime() - beganNanos) / plan.nanos(),

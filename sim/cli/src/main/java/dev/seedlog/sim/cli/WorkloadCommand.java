@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.AgronaAccess;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
+import dev.seedlog.base.config.ClientSecurity;
+import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.cli.BuildVersion;
+import dev.seedlog.cli.client.ClientProperties;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.sim.live.FaultInjector;
 import dev.seedlog.sim.live.LiveRun;
@@ -46,6 +49,10 @@ final class WorkloadCommand implements Callable<Integer> {
     @LateInit
     private String bootstrap;
 
+    @Option(names = "--command-config", paramLabel = "FILE", description = "Kafka's client properties, for TLS and"
+            + " SASL. The names of all topics, groups and transactional ids begin with workload-.")
+    private @Nullable Path clientProperties;
+
     @Option(names = "--history", paramLabel = "FILE", description = "Writes the clients' operations.")
     private @Nullable Path historyFile;
 
@@ -56,6 +63,9 @@ final class WorkloadCommand implements Callable<Integer> {
             description = "The time that clients work, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
     private @Nullable String duration;
 
+    @Option(names = "--stop-file", paramLabel = "FILE", description = "Ends the work earlier, once this file exists.")
+    private @Nullable Path stopFile;
+
     @Option(names = "--seed", paramLabel = "N", description = "Decides the clients' work (default: a new one each "
             + "time).")
     private @Nullable String seed;
@@ -63,20 +73,24 @@ final class WorkloadCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         LiveRun.Plan plan;
+        ClientSecurity security;
         try {
+            security = clientProperties == null ? ClientSecurity.NONE
+                    : ClientSecurity.of(ClientProperties.read(clientProperties, System.getenv()));
             SeedChoice choice = SeedChoice.of(seed, null, duration);
             long seconds = requireNonNull(choice.limit()).toSeconds();
             plan = new LiveRun.Plan(brokers(), choice.first(), choice.limit().toNanos(),
                     Math.toIntExact(seconds * LiveClients.BATCHES_PER_SECOND),
                     "workload-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-", REPLICAS);
             AgronaAccess.verify();
-        } catch (IllegalArgumentException | IllegalStateException | ArithmeticException e) {
+        } catch (IllegalArgumentException | IllegalStateException | ArithmeticException | ConfigException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         }
         HistoryFile history = new HistoryFile(spec, historyFile);
         spec.commandLine().getOut().println("seed " + plan.seed() + ", topics " + plan.prefix() + "*");
         spec.commandLine().getOut().flush();
-        return new LiveClients(spec, history, json).run(plan, FaultInjector.NONE, List::of);
+        return new LiveClients(spec, history, json).withSecurity(security).withStopFile(stopFile)
+                .run(plan, FaultInjector.NONE, List::of);
     }
 
     private List<HostPort> brokers() {
