@@ -10,7 +10,7 @@
 #                      (ACLs), kafka-tls, seedlog-tls, or the path of another checkout's bin/seedlog
 #   --shards '1 4'     measures each Seedlog with each number of shards, instead of its default
 #   --partitions 6     the partitions of a case's topic
-#   --producers 200    in the case wide, the producers that write to each partition; 900 take 1 GB of heap
+#   --producers 200    in the case wide, the producers that write to each partition; 1450 take 1 GB of heap
 #   --pairs 3          how often each system is started, and how often it has a turn at each case
 #   --seconds 3        the longest time of a load
 #   --warm-up 40       the longest warm-up of a system, in seconds for each node

@@ -83,7 +83,7 @@ final class Chart {
         // These two do not repeat where client and broker share few cores. The table has them, with their ranges.
         boolean isUnsteady = row.measure() == Measure.SUSTAINED_RATE
                 || row.measure() == Measure.THROUGHPUT && row.load().startsWith("Kafka's producer");
-        return !isUnsteady && row.measure() != Measure.COMPILER_SHARE
+        return !isUnsteady && row.measure() != Measure.COMPILER_SHARE && row.measure() != Measure.BUSIEST_THREAD
                 && !(row.measure() == Measure.MEMORY && row.load().equals(Figures.START));
     }
 

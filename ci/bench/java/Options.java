@@ -41,7 +41,7 @@ final class Options {
                 case "--shards" -> words(valueOf(argument, rest)).map(word -> count(argument, word))
                         .forEach(shardCounts::add);
                 case "--partitions" -> partitions = count(argument, valueOf(argument, rest));
-                case "--producers" -> producers = count(argument, valueOf(argument, rest));
+                case "--producers" -> producers = (int) Math.ceil(positive(argument, rest));
                 case "--pairs" -> pairs = (int) Math.ceil(positive(argument, rest));
                 case "--seconds" -> seconds = positive(argument, rest);
                 case "--warm-up" -> warmUpSeconds = positive(argument, rest);
