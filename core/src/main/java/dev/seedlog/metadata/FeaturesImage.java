@@ -2,7 +2,6 @@ package dev.seedlog.metadata;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -10,11 +9,14 @@ import org.pcollections.TreePMap;
  * The finalized features of the cluster (KIP-584, KIP-778).
  *
  * @param finalized the levels above 0 by feature name
+ * @param zkMigrationState Kafka's code for the state of a migration from ZooKeeper (KIP-866); 0 if there never was one
  */
-public record FeaturesImage(TreePMap<String, Short> finalized) {
+public record FeaturesImage(TreePMap<String, Short> finalized, byte zkMigrationState) {
 
     /** No finalized features, not even a metadata version. */
-    public static final FeaturesImage EMPTY = new FeaturesImage(TreePMap.empty());
+    public static final FeaturesImage EMPTY = new FeaturesImage(TreePMap.empty(), (byte) 0);
+
+    private static final byte POST_MIGRATION = 3;
 
     /** The level of a feature; 0 if it is not finalized. */
     public short level(String feature) {
@@ -44,20 +46,31 @@ public record FeaturesImage(TreePMap<String, Short> finalized) {
      * @throws UnsupportedFeatureException with all those that are not
      */
     public void checkSupported(SupportedFeatures supported) {
-        List<String> rejected = new ArrayList<>();
-        for (Map.Entry<String, Short> feature : finalized.entrySet()) {
-            if (!supported.range(feature.getKey()).contains(feature.getValue())) {
-                rejected.add(supported.describe(feature.getKey(), feature.getValue()));
+        List<String> obstacles = obstacles(supported);
+        if (!obstacles.isEmpty()) {
+            throw new UnsupportedFeatureException(String.join(". ", obstacles));
+        }
+    }
+
+    /** The reasons why a node with these supported features cannot run in the cluster, each with its remedy. */
+    public List<String> obstacles(SupportedFeatures supported) {
+        List<String> obstacles = new ArrayList<>();
+        finalized.forEach((feature, level) -> {
+            if (!supported.range(feature).contains(level)) {
+                obstacles.add("The cluster has finalized a feature that this version does not have: "
+                        + supported.describe(feature, level) + ". " + supported.remedy(feature, level));
             }
+        });
+        if (zkMigrationState != 0 && zkMigrationState != POST_MIGRATION) {
+            obstacles.add("The migration from ZooKeeper is not finished. Finish it with Kafka 3.9 on all nodes: its"
+                    + " last step removes zookeeper.metadata.migration.enable from the controllers");
         }
-        if (!rejected.isEmpty()) {
-            throw new UnsupportedFeatureException("the cluster has finalized features that this version does not have: "
-                    + String.join("; ", rejected));
-        }
+        return obstacles;
     }
 
     /** These features with another level; 0 removes the feature. */
     public FeaturesImage withLevel(String feature, short level) {
-        return new FeaturesImage(level == 0 ? finalized.minus(feature) : finalized.plus(feature, level));
+        return new FeaturesImage(level == 0 ? finalized.minus(feature) : finalized.plus(feature, level),
+                zkMigrationState);
     }
 }

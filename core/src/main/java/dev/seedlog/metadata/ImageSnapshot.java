@@ -5,6 +5,7 @@ import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.FeatureLevelRecord;
 import dev.seedlog.wire.metadata.ProducerIdsRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
+import dev.seedlog.wire.metadata.ZkMigrationStateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,10 @@ public final class ImageSnapshot {
     private static void features(FeaturesImage features, List<MetadataRecord> out) {
         if (features.metadataVersion() != null) {
             out.add(feature(MetadataVersion.FEATURE, features.metadataVersion().level()));
+        }
+        if (features.zkMigrationState() != 0) {
+            out.add(MetadataRecord.of(
+                    ZkMigrationStateRecord.builder().zkMigrationState(features.zkMigrationState()).build()));
         }
         for (Map.Entry<String, Short> feature : features.finalized().entrySet()) {
             if (!feature.getKey().equals(MetadataVersion.FEATURE)) {

@@ -11,6 +11,7 @@ import dev.seedlog.wire.metadata.PartitionRecord;
 import dev.seedlog.wire.metadata.ProducerIdsRecord;
 import dev.seedlog.wire.metadata.RemoveTopicRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
+import dev.seedlog.wire.metadata.ZkMigrationStateRecord;
 import org.pcollections.TreePMap;
 
 /**
@@ -53,8 +54,9 @@ public final class RecordApplier {
                 case CLIENT_QUOTA, ACCESS_CONTROL_ENTRY, REMOVE_ACCESS_CONTROL_ENTRY, USER_SCRAM_CREDENTIAL,
                         REMOVE_USER_SCRAM_CREDENTIAL, DELEGATION_TOKEN, REMOVE_DELEGATION_TOKEN ->
                         image.with(SecurityRecords.apply(image.security(), record));
-                // The state of a ZooKeeper migration is irrelevant since Kafka 4.0.
-                case NO_OP, ZK_MIGRATION_STATE, BEGIN_TRANSACTION, END_TRANSACTION, ABORT_TRANSACTION -> image;
+                case ZK_MIGRATION_STATE -> image.with(new FeaturesImage(image.features().finalized(),
+                        ((ZkMigrationStateRecord) record.value()).zkMigrationState()));
+                case NO_OP, BEGIN_TRANSACTION, END_TRANSACTION, ABORT_TRANSACTION -> image;
             };
         } catch (IllegalArgumentException e) {
             throw new MetadataReplayException(offset, record.type().recordName(), String.valueOf(e.getMessage()), e);

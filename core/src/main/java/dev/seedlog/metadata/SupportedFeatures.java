@@ -69,4 +69,19 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
     String describe(String feature, short level) {
         return feature + "=" + level + " (supported here: " + range(feature) + ")";
     }
+
+    /** The way from an unsupported level to a supported one. */
+    String remedy(String feature, short level) {
+        VersionRange range = range(feature);
+        if (feature.equals(SEEDLOG)) {
+            return "Use a later release of Seedlog";
+        }
+        String command = "While Kafka runs, use 'kafka-features.sh --bootstrap-server HOST:PORT ";
+        if (level < range.min()) {
+            return command + "upgrade --feature " + feature + "=" + range.min() + "'";
+        }
+        return range.max() == 0 ? command + "disable --feature " + feature + "'"
+                : command + "downgrade --feature " + feature + "=" + range.max()
+                        + "'; if Kafka rejects that, the move needs a later release of Seedlog";
+    }
 }

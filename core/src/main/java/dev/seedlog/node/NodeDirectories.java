@@ -21,6 +21,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.quorum.StoredMetadata;
 import dev.seedlog.raft.message.MetadataPartition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -118,8 +119,8 @@ final class NodeDirectories implements LogDirectory.Listener {
         if (!env.disk().exists(config.metadataLogDir() + "/" + METADATA_LOG)
                 && DirectoryIdentity.isOfZooKeeper(env.disk(), path)) {
             throw new IllegalStateException("log directory " + path + " belongs to a Kafka broker with ZooKeeper, and"
-                    + " Seedlog only has KRaft. All files are kept. Migrate the cluster with Kafka 3.9 first, or use"
-                    + " another directory; see specs/guides/upgrade.md, \"From ZooKeeper\"");
+                    + " Seedlog only has KRaft. Node " + config.nodeId() + " keeps all files. Migrate the cluster with"
+                    + " Kafka 3.9 first, or use another directory; see specs/guides/upgrade.md, \"From ZooKeeper\"");
         }
     }
 
@@ -170,7 +171,8 @@ final class NodeDirectories implements LogDirectory.Listener {
         for (LogDirectory directory : all) {
             try {
                 boolean isGiven = metadataDirectoryId != null && directory.path().equals(config.metadataLogDir());
-                directory.open(owner(isGiven ? metadataDirectoryId : DirectoryIds.random(random)));
+                directory.open(owner(isGiven ? metadataDirectoryId : DirectoryIds.random(random)),
+                        () -> StoredMetadata.isOfKafka(env.disk(), directory.path()));
             } catch (LogDirectoryOffline e) {
                 // The listener was notified; the node can use the others.
                 opened();

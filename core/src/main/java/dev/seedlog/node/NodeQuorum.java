@@ -18,7 +18,6 @@ import dev.seedlog.quorum.InitialMetadata;
 import dev.seedlog.quorum.MetadataBootstrap;
 import dev.seedlog.quorum.MetadataListener;
 import dev.seedlog.quorum.MetadataMetrics;
-import dev.seedlog.quorum.MetadataPreflight;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.quorum.QuorumSettings;
@@ -70,7 +69,7 @@ final class NodeQuorum {
         if (MetadataBootstrap.isSoleVoter(config)) {
             node.directories().requireNoLostMetadata();
         }
-        MetadataPreflight.check(env.disk(), new RecordReader(node.codecs()), config);
+        StartObstacles.requireNone(env.disk(), new RecordReader(node.codecs()), config);
         credentials = InitialMetadata.credentials(config, env.random());
     }
 

@@ -67,9 +67,14 @@ final class QuorumStateStore {
         return "#crc32c " + CheckpointText.checksumOf(List.of(state)) + "\n";
     }
 
-    void write(long generation, byte[] bytes) {
+    /** The content of the file for a state. */
+    static byte[] withChecksum(byte[] bytes) {
         String state = new String(bytes, StandardCharsets.UTF_8);
-        waiting = new Content(generation, (state + "\n" + checksumLine(state)).getBytes(StandardCharsets.UTF_8));
+        return (state + "\n" + checksumLine(state)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    void write(long generation, byte[] bytes) {
+        waiting = new Content(generation, withChecksum(bytes));
         if (writing == null) {
             writeNext();
         }
@@ -101,5 +106,18 @@ final class QuorumStateStore {
             return;
         }
         onPersisted.accept(generation);
+    }
+
+    /** Whether the file exists without a checksum. Kafka writes it at each start. */
+    static boolean isOfKafka(Disk disk, String directory) {
+        try {
+            byte[] bytes =
+                    SmallFiles.read(disk, directory + "/" + QuorumStateFile.NAME, QuorumStateFile.MAX_SIZE_BYTES);
+            String text = bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
+            return text.endsWith("}") && !text.contains("\n");
+        } catch (DiskException | CorruptFileException e) {
+            // The quorum reports that when it reads its state.
+            return false;
+        }
     }
 }

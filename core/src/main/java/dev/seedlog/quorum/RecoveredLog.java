@@ -74,7 +74,7 @@ final class RecoveredLog {
         }
         write(staged, LogFileNames.file("", startOffset, LogFileNames.LOG).substring(1), segment);
         write(staged, LogFileNames.PARTITION_METADATA, PartitionMetadata.encode(Uuid.METADATA_TOPIC_ID));
-        write(staged, QuorumStateFile.NAME, quorumState);
+        write(staged, QuorumStateFile.NAME, QuorumStateStore.withChecksum(quorumState));
         write(staged, CommitMark.FILE, CommitMark.encode(committedOffset));
         checkpoint(LogFileNames.HIGH_WATERMARKS, committedOffset);
         checkpoint(LogFileNames.RECOVERY_POINTS, endOffset);

@@ -2,7 +2,9 @@ package dev.seedlog.log;
 
 import dev.seedlog.record.MutableRecordBatch;
 import dev.seedlog.record.RecordBatch;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.zip.CRC32;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -124,5 +126,14 @@ public final class Batches {
         }
         buffer.putByte(to++, (byte) left);
         return to;
+    }
+
+    /** A message of format 0 or 1 without key and value. */
+    public static byte[] oldMessage(long offset, int magic) {
+        ByteBuffer message = ByteBuffer.allocate(26 + Long.BYTES * magic);
+        message.putLong(offset).putInt(message.capacity() - 12).putInt(0).put((byte) magic);
+        CRC32 crc = new CRC32();
+        crc.update(message.array(), 16, message.capacity() - 16);
+        return message.putInt(12, (int) crc.getValue()).array();
     }
 }

@@ -23,6 +23,7 @@ import dev.seedlog.wire.metadata.RemoveUserScramCredentialRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RecordApplierTest {
@@ -125,10 +126,8 @@ class RecordApplierTest {
         UnsupportedFeatureException rejected = assertThrows(UnsupportedFeatureException.class,
                 () -> image.features().checkSupported(SupportedFeatures.CURRENT));
 
-        assertTrue(
-                rejected.getMessage().endsWith("from.the.moon=2 (supported here: 0 to 0); group.version=2 (supported "
-                        + "here: 0 to 1); share.version=2 (supported here: 0 to 0)"),
-                rejected.getMessage());
+        assertTrue(Stream.of("from.the.moon=2 (supported here: 0 to 0)", "downgrade --feature group.version=1",
+                "disable --feature share.version").allMatch(rejected.getMessage()::contains), rejected.getMessage());
     }
 
     @Test

@@ -114,17 +114,14 @@ final class DirectoryOffsets {
         return read == null ? 0 : read.getOrDefault(partition, 0L);
     }
 
-    /** Reads a checkpoint; null if it is missing or corrupt. Even an empty checkpoint has two lines. */
+    /** Reads a checkpoint; null if it is missing or corrupt. Kafka leaves an empty file until its first write. */
     private @Nullable SortedMap<TopicPartition, Long> read(String name) {
         String path = directory + "/" + name;
         byte[] bytes = SmallFiles.read(disk, path);
-        if (bytes == null) {
+        if (bytes == null || bytes.length == 0) {
             return null;
         }
         try {
-            if (bytes.length == 0) {
-                throw new CorruptFileException(path, "it is empty");
-            }
             SortedMap<TopicPartition, Long> offsets = OffsetCheckpoint.decode(path, bytes);
             if (!CheckpointText.hasChecksum(bytes)) {
                 withoutChecksum.add(name);

@@ -141,8 +141,9 @@ public final class LogDeleter {
             SmallFiles.deleteIfExists(disk, directory);
             return;
         }
-        String stray =
-                directory.substring(0, directory.lastIndexOf(LogFileNames.DELETE_DIRECTORY)) + LogFileNames.STRAY;
+        int nameAt = directory.lastIndexOf('/') + 1;
+        String name = directory.substring(nameAt, directory.lastIndexOf(LogFileNames.DELETE_DIRECTORY));
+        String stray = directory.substring(0, nameAt) + LogFileNames.hiddenFromKafka(name + LogFileNames.STRAY);
         disk.rename(directory, stray);
         LOGGER.warn("{} keeps the set-aside files {} of a replica that was moved or removed", stray, kept);
     }

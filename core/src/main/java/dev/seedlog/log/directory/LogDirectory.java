@@ -37,6 +37,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,6 +96,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private @Nullable DiskLock lock;
     private @Nullable MetaProperties identity;
     private boolean stoppedCleanly;
+    private boolean hasOnlyKafkasMetadata;
     private long stoppedAtBrokerEpoch = CleanShutdownMarker.NO_EPOCH;
     private int opening;
     /** Whether the checkpoints on disk have logs that do not exist. */
@@ -136,6 +138,14 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
      * @throws LogDirectoryOffline if the disk fails
      */
     public void open(DirectoryIdentity owner) {
+        open(owner, () -> false);
+    }
+
+    /**
+     * Like {@link #open(DirectoryIdentity)}. Kafka leaves the checkpoints and the clean shutdown marker alone in a
+     * directory that only has the metadata log, so they are outdated once Kafka has written that log.
+     */
+    public void open(DirectoryIdentity owner, BooleanSupplier isMetadataOfKafka) {
         try {
             lock = env.disk().tryLock(path + "/" + LogFileNames.LOCK);
             if (lock == null) {
@@ -155,6 +165,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             // A process that was killed may have left the offsets of a deleted log, whose name a new one has.
             present.removeIf(partition -> !stoppedCleanly && found.isRecreated(partition,
                     directory -> PartitionMetadata.read(env.disk(), env.probes(), directory)));
+            hasOnlyKafkasMetadata = partitions.size() == 1 && partitions.get(0).isMetadata()
+                    && isMetadataOfKafka.getAsBoolean();
+            present.removeIf(partition -> hasOnlyKafkasMetadata);
             outdated = offsets.keepOnly(present);
             opening = 1;
             if (!identity.equals(before)) {
@@ -277,7 +290,8 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
     /** The checkpointed offsets of a log that is about to be loaded. */
     public RecoveryHints hintsFor(TopicPartition partition) {
-        return offsets.hintsFor(partition, stoppedCleanly, run.machineWasBooted());
+        return hasOnlyKafkasMetadata && partition.isMetadata() ? RecoveryHints.ofKafkasMetadata()
+                : offsets.hintsFor(partition, stoppedCleanly, run.machineWasBooted());
     }
 
     /** The name of a partition's directory when the log directory was opened. */

@@ -31,7 +31,7 @@ final class PartitionDirectories {
         this.path = path;
     }
 
-    /** Lists the directories in the log directory {@code path}. */
+    /** Lists the directories in the log directory {@code path}, and renames set-aside ones that Kafka would load. */
     static PartitionDirectories list(Disk disk, String path) {
         PartitionDirectories found = new PartitionDirectories(path);
         List<String> copies = new ArrayList<>();
@@ -40,23 +40,33 @@ final class PartitionDirectories {
             if (entry.directory() && name.endsWith(LogFileNames.FUTURE_DIRECTORY)) {
                 copies.add(name);
             } else if (entry.directory()) {
-                found.add(name);
+                found.add(LogFileNames.isEarlierStrayDirectory(name) ? found.hideFromKafka(disk, name) : name);
             }
         }
         copies.forEach(found::addCopy);
         return found;
     }
 
+    private String hideFromKafka(Disk disk, String name) {
+        String hidden = LogFileNames.hiddenFromKafka(name);
+        if (disk.exists(path + "/" + hidden)) {
+            return name;
+        }
+        disk.rename(path + "/" + name, path + "/" + hidden);
+        LOGGER.info("Renamed the set-aside log {}/{} to {}, which Kafka ignores", path, name, hidden);
+        return hidden;
+    }
+
     private void add(String name) {
         TopicPartition partition = LogFileNames.partitionOf(name);
         if (name.endsWith(LogFileNames.DELETE_DIRECTORY) || name.endsWith(LogFileNames.STRAY)) {
-            renamed.add(formerName(name));
+            renamed.add(LogFileNames.formerName(name));
         }
         if (name.endsWith(LogFileNames.DELETE_DIRECTORY)) {
             deleted.add(path + "/" + name);
         } else if (partition != null) {
             names.put(partition, name);
-        } else if (name.contains("-")) {
+        } else if (name.contains("-") && !name.equals(LogFileNames.KAFKA_REMOTE_INDEXES)) {
             warn(name);
         }
     }
@@ -95,12 +105,7 @@ final class PartitionDirectories {
      */
     boolean isRecreated(TopicPartition partition, Function<String, Uuid> topicIdIn) {
         String directory = path + "/" + partition;
-        return deleted.stream().filter(each -> formerName(each).equals(directory)).map(topicIdIn)
+        return deleted.stream().filter(each -> LogFileNames.formerName(each).equals(directory)).map(topicIdIn)
                 .anyMatch(id -> !id.isZero() && !id.equals(topicIdIn.apply(directory)));
-    }
-
-    /** The name of a directory before it was renamed. */
-    private static String formerName(String renamed) {
-        return renamed.substring(0, Math.max(0, renamed.lastIndexOf('.')));
     }
 }

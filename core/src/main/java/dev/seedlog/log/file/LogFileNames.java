@@ -2,6 +2,7 @@ package dev.seedlog.log.file;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.controller.TopicNames;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,8 @@ public final class LogFileNames {
     /** The cluster and the node that the directory belongs to. */
     public static final String META_PROPERTIES = "meta.properties";
 
+    /** The directory that Kafka creates if its tiered storage is on. */
+    public static final String KAFKA_REMOTE_INDEXES = "remote-log-index-cache";
     /** The suffix of a partition's directory that is being deleted. */
     public static final String DELETE_DIRECTORY = "-delete";
     /** The suffix of a partition's directory with a copy from another log directory. */
@@ -66,6 +69,8 @@ public final class LogFileNames {
     /** The suffix of directories and segments that are set aside, and never written again. */
     public static final String STRAY = "-stray";
 
+    private static final String IGNORED_BY_KAFKA = TopicNames.CLUSTER_METADATA + "-0.";
+    private static final Pattern EARLIER_STRAY = Pattern.compile(".+-\\d+\\.[a-z-]+-[0-9a-f]{32}-stray");
     private static final String REFETCHED = LOG + ".refetched-";
     private static final Pattern STRAY_SEGMENT = Pattern.compile("(\\d{20})\\.log\\.[a-z-]+-([0-9a-f]{16}-stray)");
     private static final int OFFSET_DIGITS = 20;
@@ -131,13 +136,39 @@ public final class LogFileNames {
     }
 
     /**
-     * The new name of a partition's directory that is set aside: {@code orders-3.no-topic-id-<hex>-stray}. Kafka
-     * ignores directories with such a name.
+     * The new name of a partition's directory that is set aside:
+     * {@code __cluster_metadata-0.orders-3+no-topic-id-<hex>-stray}. Kafka recovers the log in each other directory,
+     * even a stray one: it would truncate it, or fail on its damage. It takes the partition from the text before the
+     * last dot, so the dots of a topic become {@code +}.
      *
      * @param why the reason in one word, without a dot
      */
     public static String strayDirectory(TopicPartition partition, String why, Uuid unique) {
-        return renamedDirectory(partition, unique, why + "-", STRAY);
+        return hiddenFromKafka(renamedDirectory(partition, unique, why + "-", STRAY));
+    }
+
+    /** The name of {@link #strayDirectory} for one of the form {@code orders-3.<text>-stray}. */
+    public static String hiddenFromKafka(String strayDirectory) {
+        if (strayDirectory.startsWith(IGNORED_BY_KAFKA)) {
+            return strayDirectory;
+        }
+        int topicEnd = Math.max(0, strayDirectory.lastIndexOf('-', strayDirectory.lastIndexOf('.')));
+        int excess = Math.max(0, IGNORED_BY_KAFKA.length() + strayDirectory.length() - MAX_NAME_LENGTH);
+        String shortened = strayDirectory.substring(0, Math.max(0, topicEnd - excess))
+                + strayDirectory.substring(topicEnd);
+        return IGNORED_BY_KAFKA + shortened.replace('.', '+');
+    }
+
+    /** Whether an earlier release has set a directory aside under this name, which Kafka would load. */
+    public static boolean isEarlierStrayDirectory(String name) {
+        return name.endsWith(STRAY) && !name.startsWith(IGNORED_BY_KAFKA) && EARLIER_STRAY.matcher(name).matches();
+    }
+
+    /** The name of a directory before it was deleted or set aside. A very long topic stays shortened. */
+    public static String formerName(String renamed) {
+        String name = renamed.startsWith(IGNORED_BY_KAFKA) && renamed.contains("+")
+                ? renamed.substring(IGNORED_BY_KAFKA.length()).replace('+', '.') : renamed;
+        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
     /**

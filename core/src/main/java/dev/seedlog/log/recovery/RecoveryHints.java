@@ -2,6 +2,7 @@ package dev.seedlog.log.recovery;
 
 import dev.seedlog.log.LogKind;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.producer.SnapshotFiles;
 import java.util.List;
 
@@ -155,5 +156,10 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         long missing = baseOffset - expectedOffset;
         return machineWasBooted() && !clean() && missing > 0
                 && (isCopy || pointsKnown && baseOffset > recoveryPoint && missing <= MAX_OFFSETS_LOST);
+    }
+
+    /** The hints for a metadata log that Kafka has written, which keeps no checkpoints of it. */
+    public static RecoveryHints ofKafkasMetadata() {
+        return new RecoveryHints(LogOffsets.NOT_KNOWN, 0, 0, false, 0, false, new LastRun(false, false, true));
     }
 }

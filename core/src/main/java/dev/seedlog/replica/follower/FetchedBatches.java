@@ -2,6 +2,7 @@ package dev.seedlog.replica.follower;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.OldMessages;
 import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 record FetchedBatches(int lengthBytes, long gapsBelow, @Nullable String problem) {
 
+    /** Kafka accepts batches without a leader epoch. The log rejects one that follows a batch with an epoch. */
+    private static final int NO_EPOCH = -1;
+
     /**
      * Checks the records of a response. The first batch may begin before the fetch offset.
      *
@@ -42,7 +46,7 @@ record FetchedBatches(int lengthBytes, long gapsBelow, @Nullable String problem)
         int lengthBytes = 0;
         long end = fetchOffset;
         long gapsBelow = 0;
-        int epoch = -1;
+        int epoch = NO_EPOCH;
         BatchCursor.Step step = cursor.wrap(records.buffer(), records.offset(), records.lengthBytes()).next();
         for (; step == BatchCursor.Step.BATCH; step = cursor.next()) {
             RecordBatch batch = cursor.batch();
@@ -65,13 +69,18 @@ record FetchedBatches(int lengthBytes, long gapsBelow, @Nullable String problem)
             end = batch.nextOffset();
             lengthBytes += batch.sizeBytes();
         }
-        return step == BatchCursor.Step.CORRUPT ? rejected(cursor.problem())
-                : new FetchedBatches(lengthBytes, gapsBelow, null);
+        if (step != BatchCursor.Step.CORRUPT) {
+            return new FetchedBatches(lengthBytes, gapsBelow, null);
+        }
+        return rejected(OldMessages.isAtStartOf(records.slice(lengthBytes, records.lengthBytes() - lengthBytes))
+                ? "those at offset " + end + " have message format 0 or 1, which Seedlog does not read. They are"
+                        + " intact, so keep this partition on Kafka's brokers. " + OldMessages.REMEDY
+                : cursor.problem());
     }
 
     private static boolean isDamaged(RecordBatch batch, long minBaseOffset) {
         return !batch.isCrcValid() || batch.baseOffset() < minBaseOffset || batch.lastOffsetDelta() < 0
-                || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < 0;
+                || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < NO_EPOCH;
     }
 
     private static FetchedBatches rejected(String problem) {

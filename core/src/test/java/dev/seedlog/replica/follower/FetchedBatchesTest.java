@@ -2,6 +2,7 @@ package dev.seedlog.replica.follower;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.Batches;
@@ -62,8 +63,18 @@ class FetchedBatchesTest {
         byte[] flipped = batch(12, 5);
         flipped[BATCH_BYTES - 2] ^= 1;
         assertEquals(rejected("the batch at 12 is damaged"), check(batch(10, 5), flipped));
-        assertEquals(rejected("the batch at 10 is damaged"), check(batch(10, -1)));
+        assertEquals(rejected("the batch at 10 is damaged"), check(batch(10, -2)));
         assertNotNull(check(batch(10, 5), new byte[BATCH_BYTES]).problem());
+    }
+
+    @Test
+    void acceptsKafkasBatchesWithoutALeaderEpoch() {
+        assertEquals(accepted(2), check(batch(10, -1), batch(12, -1), batch(14, 0)));
+    }
+
+    @Test
+    void namesAnOldMessageFormat() {
+        assertTrue(check(Batches.oldMessage(10, 1)).problem().contains("at offset 10 have message format 0 or 1"));
     }
 
     private FetchedBatches check(byte[]... batches) {

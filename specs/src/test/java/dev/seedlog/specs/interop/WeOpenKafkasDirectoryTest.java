@@ -3,6 +3,8 @@ package dev.seedlog.specs.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.specs.commands.CommandRun;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +91,32 @@ class WeOpenKafkasDirectoryTest {
         }
         try (ForkedJvm seedlog = directory.startSeedlog()) {
             assertEquals(0, seedlog.terminate(), seedlog.output());
+        }
+    }
+
+    /** The metadata has a directory of its own, as on a controller. Kafka leaves our checkpoints there. */
+    @Test
+    void kafkaKeepsALogThatWasSetAsideAndASecondMoveRaisesNoAlarm() throws Exception {
+        DataDirectory directory = new DataDirectory(folder).set("metadata.log.dir", folder.resolve("meta").toString());
+        try (ForkedJvm seedlog = directory.startSeedlog()) {
+            CommandRun.against(directory.bootstrap()).run("topic create a.b").succeeds();
+            CommandRun.against(directory.bootstrap()).input("one\n").run("produce a.b").succeeds();
+            seedlog.terminate();
+        }
+        Files.writeString(directory.path().resolve("a.b-0/partition.metadata"), "version: x\n");
+        try (ForkedJvm seedlog = directory.startSeedlog()) {
+            seedlog.terminate();
+        }
+        var setAside = directory.contents();
+        setAside.keySet().removeIf(name -> !name.contains("-stray"));
+        try (ForkedJvm kafka = directory.startKafka()) {
+            kafka.terminate();
+        }
+        assertTrue(!setAside.isEmpty() && directory.contents().entrySet().containsAll(setAside.entrySet()));
+        try (ForkedJvm seedlog = directory.startSeedlog()) {
+            seedlog.terminate();
+            assertEquals(List.of(), seedlog.output().lines()
+                    .filter(line -> line.matches(".*(WARN|ERROR).*") && !line.contains("-stray")).toList());
         }
     }
 

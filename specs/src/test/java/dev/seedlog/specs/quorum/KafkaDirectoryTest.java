@@ -132,7 +132,7 @@ class KafkaDirectoryTest {
         startOnCopy(node);
         node.awaitExit().retire();
         assertEquals(2, node.exitStatus());
-        assertTrue(node.exitReason().matches(".*written by Apache Kafka.*share.version=1.*kafka-features.sh.*"),
+        assertTrue(node.exitReason().matches("node 1 .*Apache Kafka.*share.version=1.*kafka-features.sh.*"),
                 node.exitReason());
     }
 

@@ -95,7 +95,7 @@ class DamagedDirectoryTest extends SingleNodeTest {
         startAgain();
         assertServes(1);
         assertEquals(0, DataPath.fetch(client, "t", 0, 0).highWatermark());
-        assertTrue(node.disk().names("/data", true).stream().anyMatch(name -> name.startsWith("t-0.no-topic-id-")));
+        assertTrue(node.disk().names("/data", true).stream().anyMatch(name -> name.contains(".t-0+no-topic-id-")));
     }
 
     @Test

@@ -89,7 +89,7 @@ class MissingFirstSegmentTest extends SingleNodeTest {
         List<String> strays =
                 node.disk().names("/data", true).stream().filter(name -> name.endsWith("-stray")).toList();
         assertEquals(1, strays.size());
-        assertTrue(strays.get(0).startsWith("t-0.no-topic-id-"), strays.get(0));
+        assertTrue(strays.get(0).startsWith("__cluster_metadata-0.t-0+no-topic-id-"), strays.get(0));
         assertTrue(node.disk().names("/data/" + strays.get(0), false).containsAll(segments));
     }
 

@@ -6,61 +6,70 @@ import dev.seedlog.env.DirectoryEntry;
 import dev.seedlog.env.Disk;
 import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.log.file.LogFileNames;
-import dev.seedlog.metadata.FeaturesImage;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MetadataReplayException;
+import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
-import dev.seedlog.metadata.UnsupportedFeatureException;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
-import dev.seedlog.wire.metadata.FeatureLevelRecord;
+import dev.seedlog.wire.metadata.MetadataRecordType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Validates the metadata on disk before anything is changed. If another version has written records or features that
- * this one does not support, the node rejects to start, and the other version can still use the directory.
+ * Reads the metadata on a disk without a change or a lock, whichever software has written it. Any feature level is
+ * accepted. Damage ends the reading early: a node repairs or reports it when it opens the log.
  *
- * <p>Only the final feature levels count: those after the latest snapshot and the log that follows it. The levels of
- * {@code bootstrap.checkpoint} count only if this node may yet append them to an empty log.
+ * <p>The result is the state after the latest snapshot and the log that follows it. {@code bootstrap.checkpoint} counts
+ * only if this node may yet append it to an empty log.
  */
-public final class MetadataPreflight {
+public final class StoredMetadata {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoredMetadata.class);
+    private static final RecordApplier APPLIER =
+            new RecordApplier(SupportedFeatures.none().with(MetadataVersion.FEATURE, 0, Short.MAX_VALUE));
 
     private final Disk disk;
     private final RecordReader reader;
     private final SnapshotReader files;
-    private FeaturesImage features = FeaturesImage.EMPTY;
-    private @Nullable FeaturesImage beforeTransaction;
+    private final Set<MetadataRecordType> types;
+    private MetadataImage image = MetadataImage.EMPTY;
+    private @Nullable MetadataImage beforeTransaction;
     private long nextOffset;
 
-    private MetadataPreflight(Disk disk, RecordReader reader) {
+    private StoredMetadata(Disk disk, RecordReader reader, Set<MetadataRecordType> types) {
         this.disk = disk;
         this.reader = reader;
         this.files = new SnapshotReader(disk, reader);
+        this.types = types;
     }
 
     /**
-     * Validates the metadata.
+     * Returns the image of a node's records of these types.
      *
-     * @throws UnsupportedFeatureException with each finalized feature that is not supported
-     * @throws dev.seedlog.metadata.MetadataReplayException if a record type is unknown
+     * @throws MetadataReplayException if the type or version of any record is unknown
      * @throws CorruptFileException if {@code bootstrap.checkpoint} is corrupt
      */
-    public static void check(Disk disk, RecordReader reader, NodeConfig node) {
-        MetadataPreflight preflight = new MetadataPreflight(disk, reader);
-        preflight.read(node);
-        try {
-            preflight.features.checkSupported(SupportedFeatures.CURRENT);
-        } catch (UnsupportedFeatureException e) {
-            throw new UnsupportedFeatureException("the metadata directory " + node.metadataLogDir() + " was written by"
-                    + " Apache Kafka or another release of Seedlog, and " + e.getMessage() + ". All files are kept."
-                    + " Start that version again, and change these levels with its kafka-features.sh, such as 'disable"
-                    + " --feature share.version'; see specs/guides/upgrade.md, \"From Apache Kafka\"");
-        }
+    public static MetadataImage imageOf(Disk disk, RecordReader reader, NodeConfig node,
+            Set<MetadataRecordType> types) {
+        StoredMetadata stored = new StoredMetadata(disk, reader, types);
+        stored.read(node);
+        return stored.image;
+    }
+
+    /** Whether Kafka has used the metadata log in a log directory last. */
+    public static boolean isOfKafka(Disk disk, String logDirectory) {
+        return QuorumStateStore.isOfKafka(disk, logDirectory + "/" + QuorumOpening.PARTITION);
     }
 
     private void read(NodeConfig node) {
@@ -88,7 +97,7 @@ public final class MetadataPreflight {
         String bootstrap = directory + "/" + MetadataBootstrap.FILE;
         boolean mayFound = node.has(ProcessRole.CONTROLLER)
                 && (snapshot.isPresent() || !node.voters().isEmpty() || MetadataBootstrap.isSoleVoter(node));
-        if (mayFound && features.finalized().isEmpty() && disk.exists(bootstrap)) {
+        if (mayFound && image.features().finalized().isEmpty() && disk.exists(bootstrap)) {
             take(files.read(bootstrap, 0).records());
         }
     }
@@ -120,15 +129,18 @@ public final class MetadataPreflight {
     private void take(List<MetadataRecord> records) {
         for (MetadataRecord record : records) {
             switch (record.type()) {
-                case FEATURE_LEVEL -> {
-                    FeatureLevelRecord level = (FeatureLevelRecord) record.value();
-                    features = features.withLevel(level.name(), level.featureLevel());
-                }
-                case BEGIN_TRANSACTION -> beforeTransaction = features;
-                case ABORT_TRANSACTION -> features = beforeTransaction == null ? features : beforeTransaction;
-                default -> {
-                }
+                case BEGIN_TRANSACTION -> beforeTransaction = image;
+                case ABORT_TRANSACTION -> image = beforeTransaction == null ? image : beforeTransaction;
+                default -> apply(record);
             }
+        }
+    }
+
+    private void apply(MetadataRecord record) {
+        try {
+            image = types.contains(record.type()) ? APPLIER.apply(image, record, nextOffset) : image;
+        } catch (MetadataReplayException e) {
+            LOG.debug("Skipped a record, because earlier ones are missing: {}", e.getMessage());
         }
     }
 }

@@ -1,0 +1,107 @@
+package dev.seedlog.node;
+
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
+import dev.seedlog.log.directory.OldFormatSearch;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataReplayException;
+import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.quorum.StoredMetadata;
+import dev.seedlog.record.OldMessages;
+import dev.seedlog.record.RecordReader;
+import dev.seedlog.wire.metadata.MetadataRecordType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the state of Kafka or of another release with which this node cannot start. It changes no file, so the other
+ * software can still use the directories. Each obstacle is a text with its remedy.
+ */
+final class StartObstacles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StartObstacles.class);
+    private static final String KAFKA_TIER_TOPIC = "__remote_log_metadata";
+    private static final int MAX_SHOWN_NAMES = 20;
+
+    private final List<String> found = new ArrayList<>();
+
+    /**
+     * Checks the directories of a node that starts.
+     *
+     * @throws IllegalStateException with all obstacles
+     */
+    static void requireNone(Disk disk, RecordReader reader, NodeConfig node) {
+        StartObstacles obstacles = new StartObstacles();
+        obstacles.searchMetadata(disk, reader, node,
+                EnumSet.of(MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.ZK_MIGRATION_STATE,
+                        MetadataRecordType.TOPIC, MetadataRecordType.REMOVE_TOPIC, MetadataRecordType.CONFIG));
+        obstacles.searchLogs(disk, node, e -> LOG.debug("Left to recovery: {}", e.getMessage()));
+        if (!obstacles.found.isEmpty()) {
+            throw new IllegalStateException("node " + node.nodeId() + " cannot use the directories of Apache Kafka or"
+                    + " another release. " + String.join(". ", obstacles.found) + ". All files are kept, so that"
+                    + " software can start again. 'seedlog migrate check' repeats these checks while it runs");
+        }
+    }
+
+    List<String> found() {
+        return found;
+    }
+
+    /** Searches the metadata log, and returns the image of its records of these types. */
+    MetadataImage searchMetadata(Disk disk, RecordReader reader, NodeConfig node, Set<MetadataRecordType> types) {
+        try {
+            MetadataImage image = StoredMetadata.imageOf(disk, reader, node, types);
+            search(image, node.logDirs().stream()
+                    .anyMatch(path -> disk.exists(path + "/" + LogFileNames.KAFKA_REMOTE_INDEXES)));
+            return image;
+        } catch (MetadataReplayException e) {
+            found.add("The metadata in " + node.metadataLogDir() + " is newer than " + MetadataVersion.LATEST + " ("
+                    + e.getMessage() + "). The move needs a later release of Seedlog");
+            return MetadataImage.EMPTY;
+        }
+    }
+
+    /** Searches an image. An earlier release has also tiered at level 0, so Kafka must have left a trace. */
+    void search(MetadataImage image, boolean hasKafkasRemoteIndexes) {
+        found.addAll(image.features().obstacles(SupportedFeatures.CURRENT));
+        List<String> tiered = tieredTopics(image);
+        if (!tiered.isEmpty() && image.features().level(SupportedFeatures.SEEDLOG) == 0
+                && (hasKafkasRemoteIndexes || image.topics().topic(KAFKA_TIER_TOPIC) != null)) {
+            found.add("Seedlog cannot read the remote records of topics that Kafka has tiered: " + names(tiered)
+                    + ". While Kafka runs, copy each to a topic without tiering and delete it, or give up its remote"
+                    + " records with remote.storage.enable=false,remote.log.delete.on.disable=true");
+        }
+    }
+
+    /** Searches the logs of partitions. */
+    void searchLogs(Disk disk, NodeConfig node, Consumer<DiskException> onUnreadable) {
+        OldFormatSearch search = new OldFormatSearch(disk, onUnreadable);
+        if (node.has(ProcessRole.BROKER)) {
+            node.logDirs().forEach(search::search);
+        }
+        search.found().forEach((topic, path) -> found.add("Topic " + topic + " has records of message format 0 or 1,"
+                + " which Seedlog does not read, in " + path + ". " + (topic.equals("__consumer_offsets")
+                        ? "While Kafka runs, delete old groups or commit their offsets again, and wait for compaction"
+                        : OldMessages.REMEDY)));
+    }
+
+    static List<String> tieredTopics(MetadataImage image) {
+        return image.topics().idByName().keySet().stream().filter(image.configs()::isTiered).toList();
+    }
+
+    /** The first names of a list, for a sentence. */
+    static String names(Collection<String> names) {
+        return String.join(", ", names.stream().limit(MAX_SHOWN_NAMES).toList())
+                + (names.size() > MAX_SHOWN_NAMES ? " and " + (names.size() - MAX_SHOWN_NAMES) + " more" : "");
+    }
+}
