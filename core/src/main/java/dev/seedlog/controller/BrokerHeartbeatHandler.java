@@ -33,8 +33,14 @@ public final class BrokerHeartbeatHandler {
                             call.controller().schema(), call.controller().sessions())
                             .decide(request, call.controller().registrationOffset(request.brokerId()), call.at()),
                     rejection -> BrokerHeartbeatResponse.ofError(rejection.error()),
-                    BrokerHeartbeatResponse::errorCode);
+                    BrokerHeartbeatResponse::errorCode) {
+                @Override
+                public BrokerHeartbeatRequest inVersion(BrokerHeartbeatRequest request, short version) {
+                    return version < CORDONS_VERSION ? request.toBuilder().cordonedLogDirs(null).build() : request;
+                }
+            };
 
+    private static final short CORDONS_VERSION = 2;
     private static final int FENCE = 1;
     private static final int UNFENCE = -1;
 

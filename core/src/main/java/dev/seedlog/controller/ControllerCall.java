@@ -58,6 +58,11 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
      */
     protected abstract Decision<MetadataRecord, A> decide(CallContext call, Q request);
 
+    /** A node's own request, without the fields that a controller with only this version has no use for. */
+    public Q inVersion(Q request, short version) {
+        return request;
+    }
+
     /** The response for a request that was rejected. */
     public abstract A rejected(Q request, short version, Rejection rejection);
 

@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** A request whose response has a single error code. */
-final class SimpleControllerCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
+class SimpleControllerCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
 
     private final BiFunction<CallContext, Q, Decision<MetadataRecord, A>> decide;
     private final Function<Rejection, A> rejected;

@@ -15,7 +15,9 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ChannelListener;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.frame.RequestChannel;
+import dev.seedlog.wire.frame.PeerChannel;
+import dev.seedlog.wire.frame.PeerConnector;
+import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import java.util.EnumMap;
@@ -32,10 +34,9 @@ public final class BrokerConnections implements BrokerRequests {
     private static final int LARGEST_RESPONSE_BYTES = 100 * 1024 * 1024;
     private static final long FRAME_BYTES = 8L * 1024 * 1024;
 
-    private final ShardEnv env;
     private final MetadataView metadata;
     private final String listener;
-    private final String clientId;
+    private final PeerConnector connector;
     private final FrameBuffers buffers;
     private final Map<Integer, Map<Api, BrokerConnection>> connections = new TreeMap<>();
     private boolean closed;
@@ -47,15 +48,14 @@ public final class BrokerConnections implements BrokerRequests {
      * @param listener {@code inter.broker.listener.name}
      */
     public BrokerConnections(ShardEnv env, int brokerId, String listener, MetadataView metadata) {
-        this.env = env;
         this.metadata = metadata;
         this.listener = listener;
-        this.clientId = "broker-" + brokerId;
         this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
+        this.connector = new PeerConnector(env, buffers, "broker-" + brokerId, LARGEST_RESPONSE_BYTES);
     }
 
     @Override
-    public <A extends WireMessage> void send(int brokerId, Api api, short version, WireMessage request,
+    public <A extends WireMessage> void send(int brokerId, Api api, short maxVersion, WireMessage request,
             RequestReader<A> responses, long timeoutMs, Reply<A> reply) {
         HostPort address = closed ? null : addressOf(brokerId);
         if (address == null) {
@@ -63,7 +63,8 @@ public final class BrokerConnections implements BrokerRequests {
             return;
         }
         PendingResponse<A> pending = new PendingResponse<>(api, responses, reply);
-        if (!connectionTo(brokerId, address, api).send(api, version, request, Nanos.ofMillis(timeoutMs), pending)) {
+        if (!connectionTo(brokerId, address, api).send(new PeerRequest(api, maxVersion, version -> request),
+                Nanos.ofMillis(timeoutMs), pending)) {
             pending.onLost(CloseReason.DONE);
         }
     }
@@ -89,14 +90,14 @@ public final class BrokerConnections implements BrokerRequests {
         return endpoint == null ? null : new HostPort(endpoint.host(), endpoint.port());
     }
 
-    private RequestChannel connectionTo(int brokerId, HostPort address, Api api) {
+    private PeerChannel connectionTo(int brokerId, HostPort address, Api api) {
         Map<Api, BrokerConnection> ofBroker = connections.computeIfAbsent(brokerId, id -> new EnumMap<>(Api.class));
         BrokerConnection connection = ofBroker.get(api);
         if (connection == null || connection.channel.closed() || !connection.address.equals(address)) {
             if (connection != null) {
                 connection.close();
             }
-            connection = new BrokerConnection(address);
+            connection = new BrokerConnection(brokerId, address);
             ofBroker.put(api, connection);
         }
         return connection.channel;
@@ -105,11 +106,11 @@ public final class BrokerConnections implements BrokerRequests {
     /** A connection to a broker. */
     private final class BrokerConnection implements ChannelListener {
         private final HostPort address;
-        private final RequestChannel channel;
+        private final PeerChannel channel;
 
-        private BrokerConnection(HostPort address) {
+        private BrokerConnection(int brokerId, HostPort address) {
             this.address = address;
-            this.channel = new RequestChannel(env, buffers, address, clientId, LARGEST_RESPONSE_BYTES, this);
+            this.channel = connector.connect("Broker " + brokerId, address, this);
         }
 
         void close() {

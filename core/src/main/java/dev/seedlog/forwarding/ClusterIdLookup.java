@@ -12,7 +12,9 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ChannelListener;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.frame.RequestChannel;
+import dev.seedlog.wire.frame.PeerChannel;
+import dev.seedlog.wire.frame.PeerConnector;
+import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
@@ -40,7 +42,7 @@ public final class ClusterIdLookup {
     private static final long FIRST_RETRY_NANOS = 20 * NANOS_PER_MS;
     private static final long LAST_RETRY_NANOS = 1_000 * NANOS_PER_MS;
 
-    private final ShardEnv env;
+    private final PeerConnector connector;
     private final FrameBuffers buffers;
     private final List<HostPort> servers;
     private final String clientId;
@@ -51,7 +53,7 @@ public final class ClusterIdLookup {
     private int next;
     @LateInit
     private HostPort asking;
-    private @Nullable RequestChannel channel;
+    private @Nullable PeerChannel channel;
     private boolean ended;
 
     /**
@@ -61,10 +63,10 @@ public final class ClusterIdLookup {
      * @param onFound receives the cluster id, once, in a later turn
      */
     public ClusterIdLookup(ShardEnv env, List<HostPort> servers, int nodeId, Consumer<String> onFound) {
-        this.env = env;
         this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
         this.servers = List.copyOf(servers);
         this.clientId = "node-" + nodeId + "-joining";
+        this.connector = new PeerConnector(env, buffers, clientId, LARGEST_RESPONSE_BYTES);
         this.onFound = onFound;
         this.retry = env.timers().create("cluster id", this::ask);
     }
@@ -101,10 +103,9 @@ public final class ClusterIdLookup {
     private void ask() {
         HostPort to = servers.get(next++ % servers.size());
         asking = to;
-        channel = new RequestChannel(env, buffers, to, clientId, LARGEST_RESPONSE_BYTES, new Ends());
+        channel = connector.connect("The controller", to, new Ends());
         DescribeClusterRequest request = DescribeClusterRequest.builder().endpointType(CONTROLLERS).build();
-        if (!channel.send(Api.DESCRIBE_CLUSTER, Api.DESCRIBE_CLUSTER.highestVersion(), request, ATTEMPT_NANOS,
-                new Receiver())) {
+        if (!channel.send(PeerRequest.of(Api.DESCRIBE_CLUSTER, version -> request), ATTEMPT_NANOS, new Receiver())) {
             channel.close(CloseReason.DONE);
             askLater();
         }
@@ -151,6 +152,12 @@ public final class ClusterIdLookup {
             }
             stop();
             onFound.accept(response.clusterId());
+        }
+
+        @Override
+        public void onUnsupported(String problem) {
+            problems.put(asking, problem);
+            requireNonNull(channel).close(CloseReason.DONE);
         }
 
         @Override

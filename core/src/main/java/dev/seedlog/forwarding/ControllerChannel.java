@@ -14,6 +14,7 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.AclsImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metric.TrafficMeter;
+import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireEncodingException;
@@ -22,12 +23,16 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ChannelListener;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.frame.RequestChannel;
+import dev.seedlog.wire.frame.PeerChannel;
+import dev.seedlog.wire.frame.PeerConnector;
+import dev.seedlog.wire.frame.PeerRequest;
+import dev.seedlog.wire.frame.PeerVersions;
 import dev.seedlog.wire.frame.ResponseHandler;
 import dev.seedlog.wire.message.EnvelopeResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +61,7 @@ public final class ControllerChannel implements ControllerGateway {
     private static final long LAST_RETRY_NANOS = 500 * NANOS_PER_MS;
 
     private final ShardEnv env;
-    private final FrameBuffers buffers;
+    private final PeerConnector connector;
     private final String clientId;
     private final ControllerLocation location;
     private final long attemptNanos;
@@ -68,12 +73,13 @@ public final class ControllerChannel implements ControllerGateway {
     private long retryNanos = FIRST_RETRY_NANOS;
     private long retryAtNanos = Long.MIN_VALUE;
     private long earliestDeadlineNanos = Long.MAX_VALUE;
-    private @Nullable RequestChannel connection;
+    private @Nullable PeerChannel connection;
     @LateInit
     private HostPort connectedTo;
     /** Whether the latest connection was established. */
     private boolean wasEstablished;
     private Runnable onLost = () -> {};
+    private Consumer<PeerVersions> onVersions = versions -> {};
     private boolean isSending;
     private boolean closed;
 
@@ -86,7 +92,7 @@ public final class ControllerChannel implements ControllerGateway {
     ControllerChannel(ShardEnv env, FrameBuffers buffers, String clientId, ControllerLocation location,
             long attemptNanos, ChannelMetrics metrics) {
         this.env = env;
-        this.buffers = buffers;
+        this.connector = new PeerConnector(env, buffers, clientId, LARGEST_RESPONSE_BYTES);
         this.clientId = clientId;
         this.location = location;
         this.attemptNanos = attemptNanos;
@@ -97,6 +103,11 @@ public final class ControllerChannel implements ControllerGateway {
     /** Adds a callback for connections that were closed by the peer or the network. */
     public void whenLost(Runnable action) {
         onLost = action;
+    }
+
+    /** Sets a callback that gets the versions of the controller whenever a request is sent to it. */
+    void whenVersionsKnown(Consumer<PeerVersions> action) {
+        onVersions = action;
     }
 
     @Override
@@ -187,6 +198,7 @@ public final class ControllerChannel implements ControllerGateway {
     private boolean askNext() {
         Optional<ControllerGateway> local = location.localController();
         if (local.isPresent()) {
+            onVersions.accept(PeerVersions.CURRENT);
             waiting.pollFirstEntry().getValue().decide(local.get());
             return true;
         }
@@ -201,7 +213,7 @@ public final class ControllerChannel implements ControllerGateway {
         if (connection == null) {
             connectedTo = to;
             wasEstablished = false;
-            RequestChannel made = new RequestChannel(env, buffers, to, clientId, LARGEST_RESPONSE_BYTES, new Ends());
+            PeerChannel made = connector.connect("The active controller", to, new Ends());
             if (made.closed()) {
                 backOff();
                 return false;
@@ -266,7 +278,7 @@ public final class ControllerChannel implements ControllerGateway {
     }
 
     private void disconnect() {
-        RequestChannel old = connection;
+        PeerChannel old = connection;
         connection = null;
         if (old != null) {
             old.close(CloseReason.DONE);
@@ -317,6 +329,8 @@ public final class ControllerChannel implements ControllerGateway {
         private final Map<String, Uuid> topicIds = location.image().topics().idByName();
         private long sentNanos;
         private int lostConnections;
+        /** The encoded request of a client, while it waits for the versions of the controller. */
+        private @Nullable WireMessage envelope;
         /** These three are null when the request is done. */
         private @Nullable ControllerCall<Q, A> call;
         private @Nullable Q request;
@@ -355,14 +369,10 @@ public final class ControllerChannel implements ControllerGateway {
          *
          * @return false if the send buffer is full. A request that cannot be encoded fails, and counts as sent
          */
-        boolean send(RequestChannel channel) {
+        boolean send(PeerChannel channel) {
             try {
                 sentNanos = env.clock().nanoTime();
-                return requireCall().client() == null
-                        ? channel.send(requireCall().api(), version, requireRequest(), attemptNanos, this)
-                        : channel.send(Api.ENVELOPE, Api.ENVELOPE.highestVersion(),
-                                Envelope.of(requireCall().client(), requireCall().api(), version, requireRequest()),
-                                attemptNanos, this);
+                return channel.send(toPeerRequest(channel), attemptNanos, this);
             } catch (WireEncodingException e) {
                 if (requireCall().client() == null) {
                     LOG.error("The {} request of version {} to the controller cannot be encoded", requireCall().api(),
@@ -374,6 +384,40 @@ public final class ControllerChannel implements ControllerGateway {
                 reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
                 return true;
             }
+        }
+
+        /** A client's request keeps its version, because the client reads the response. */
+        private PeerRequest toPeerRequest(PeerChannel channel) {
+            Api api = requireCall().api();
+            RequestContext client = requireCall().client();
+            if (client == null) {
+                // Throws now if the request has no encoding, and not when the versions are known.
+                requireRequest().sizeBytes(version);
+                return new PeerRequest(api, version, common -> {
+                    onVersions.accept(channel.versions());
+                    return isDone() ? null : requireCall().inVersion(requireRequest(), common);
+                });
+            }
+            envelope = Envelope.of(client, api, version, requireRequest());
+            return PeerRequest.of(Api.ENVELOPE,
+                    common -> channel.versions().serves(api, version) ? takeEnvelope() : null);
+        }
+
+        private @Nullable WireMessage takeEnvelope() {
+            WireMessage taken = envelope;
+            envelope = null;
+            return taken;
+        }
+
+        /** A client has chosen its version under another controller. It chooses again when it reconnects (KIP-590). */
+        @Override
+        public void onUnsupported(String problem) {
+            RequestContext client = isDone() ? null : requireCall().client();
+            if (client != null) {
+                client.connection().reject("the active controller lacks version " + version + " of " + client.api());
+            }
+            reject(new Rejection(ErrorCode.UNSUPPORTED_VERSION, problem));
+            sendQueued();
         }
 
         /** Returns the request to its position in the queue, unless it has failed. */
@@ -413,6 +457,7 @@ public final class ControllerChannel implements ControllerGateway {
             asked.remove(number);
             call = null;
             request = null;
+            envelope = null;
             reply = null;
             return requireNonNull(waitingReply);
         }
@@ -425,15 +470,15 @@ public final class ControllerChannel implements ControllerGateway {
             }
             A response;
             if (requireCall().client() == null) {
-                response = read(body);
+                response = read(body, responded);
             } else {
-                EnvelopeResponse envelope = EnvelopeResponse.read(body, responded);
-                if (envelope.responseData() == null) {
-                    reject(Rejection.of(ErrorCode.forCode(envelope.errorCode())));
+                EnvelopeResponse outer = EnvelopeResponse.read(body, responded);
+                if (outer.responseData() == null) {
+                    reject(Rejection.of(ErrorCode.forCode(outer.errorCode())));
                     sendQueued();
                     return;
                 }
-                response = read(Envelope.bodyOf(envelope.responseData(), requireCall().api(), version));
+                response = read(Envelope.bodyOf(outer.responseData(), requireCall().api(), version), version);
             }
             if (response == null) {
                 reject(Rejection.of(ErrorCode.UNKNOWN_SERVER_ERROR));
@@ -452,13 +497,13 @@ public final class ControllerChannel implements ControllerGateway {
          * Reads the response; null if it is malformed. Later responses can still be read, because their frames are
          * complete.
          */
-        private @Nullable A read(WireReader body) {
+        private @Nullable A read(WireReader body, short sent) {
             try {
-                A response = requireCall().responses().read(body, version);
+                A response = requireCall().responses().read(body, sent);
                 body.requireEnd(requireCall().api().toString());
                 return response;
             } catch (WireFormatException e) {
-                LOG.warn("the controller's response to {} of version {} is malformed: {}", requireCall().api(), version,
+                LOG.warn("the controller's response to {} of version {} is malformed: {}", requireCall().api(), sent,
                         e.getMessage());
                 return null;
             }

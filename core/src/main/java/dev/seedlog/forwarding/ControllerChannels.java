@@ -4,6 +4,8 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.frame.FrameBuffers;
+import dev.seedlog.wire.frame.PeerVersions;
+import java.util.function.Consumer;
 
 /**
  * The channels of a node to the active controller. Requests on one channel wait for earlier ones, so there are several:
@@ -52,6 +54,11 @@ public final class ControllerChannels {
     /** Adds a callback for the loss of the connection for heartbeats. */
     public void whenLifecycleLost(Runnable action) {
         lifecycle.whenLost(action);
+    }
+
+    /** Sets a callback that gets the versions of the active controller with each heartbeat. */
+    public void whenVersionsKnown(Consumer<PeerVersions> action) {
+        lifecycle.whenVersionsKnown(action);
     }
 
     /** The channel for clients' requests and automatic topic creation. */

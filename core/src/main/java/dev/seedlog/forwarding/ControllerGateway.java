@@ -10,7 +10,8 @@ public interface ControllerGateway {
     /**
      * Sends a request.
      *
-     * @param version the version of request and response, which some decisions depend on
+     * @param version the version of request and response, which some decisions depend on; a node's own request
+     *     gets a lower one if the controller lacks it
      * @param timeoutMs the time limit for the response
      * @param reply receives the response; NOT_CONTROLLER if there is no active controller here and no way to another;
      *     REQUEST_TIMED_OUT without a response, so that the request may have been executed
@@ -18,7 +19,7 @@ public interface ControllerGateway {
     <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, short version, Q request,
             long timeoutMs, Reply<A> reply);
 
-    /** Sends a request in the latest version. */
+    /** Sends a request in the highest common version. */
     default <Q extends WireMessage, A extends WireMessage> void submit(ControllerCall<Q, A> call, Q request,
             long timeoutMs, Reply<A> reply) {
         submit(call, call.api().highestVersion(), request, timeoutMs, reply);

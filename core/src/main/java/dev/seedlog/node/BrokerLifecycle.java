@@ -17,6 +17,7 @@ import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.DirectoryEpochs;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
@@ -300,15 +301,28 @@ public final class BrokerLifecycle {
     private void onRegistration(BrokerRegistrationResponse response) {
         if (response.errorCode() != ErrorCode.NONE.code()) {
             ErrorCode error = ErrorCode.forCode(response.errorCode());
-            // The response has no message.
-            retry(error == ErrorCode.INVALID_REGISTRATION
-                    ? error + ", usually because another broker has the directory.id of this one's meta.properties"
-                    : error.toString());
+            if (error == ErrorCode.UNSUPPORTED_VERSION) {
+                rejections.add(env.clock().nanoTime(), "Broker " + brokerId + ": the controller rejects its"
+                        + " registration: " + explain(error), "");
+            }
+            retry(explain(error));
             return;
         }
         registered(response.brokerEpoch());
         directoriesUnknown = false;
         timer.startIn(0);
+    }
+
+    /** The response to a registration has no message. */
+    private static String explain(ErrorCode error) {
+        return error + switch (error) {
+            case INVALID_REGISTRATION -> ", usually because another broker has the directory.id of this one's"
+                    + " meta.properties";
+            case UNSUPPORTED_VERSION -> ", because the cluster has finalized a feature level outside of "
+                    + SupportedFeatures.CURRENT.ranges() + ". Find it with kafka-features.sh describe, and lower it"
+                    + " or run a release that supports it";
+            default -> "";
+        };
     }
 
     private void registered(long epoch) {
@@ -373,7 +387,8 @@ public final class BrokerLifecycle {
     private void onRegistrationTimeout() {
         stop();
         listener.onFatal("broker " + brokerId + " could not register with the controller within "
-                + timing.registrationTimeoutMs() + " ms (initial.broker.registration.timeout.ms)");
+                + timing.registrationTimeoutMs() + " ms (initial.broker.registration.timeout.ms)"
+                + (lastProblem == null ? "" : "; the last response was " + lastProblem));
     }
 
     private void become(State next) {

@@ -27,6 +27,7 @@ import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.FeatureFacts;
+import dev.seedlog.wire.frame.PeerVersions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -57,6 +58,7 @@ final class BrokerRole {
     /** The configuration and the quotas that connections were last limited by. */
     private @Nullable Config limited;
     private @Nullable TreePMap<QuotaEntity, TreePMap<String, Double>> quotas;
+    private PeerVersions controllerVersions = PeerVersions.CURRENT;
     private boolean following;
     private boolean serves;
     private boolean fenced;
@@ -129,6 +131,16 @@ final class BrokerRole {
                 requireLifecycle()::directoryEpochsFlushed).start();
         node.workers().follow(quorum, node.listeners().ofClients(), requireServing().localApis(),
                 requireLifecycle()::readyToUnfence);
+        channels.whenVersionsKnown(this::onControllerVersions);
+    }
+
+    /** The heartbeat that unfences the broker calls this before any client is served. */
+    private void onControllerVersions(PeerVersions versions) {
+        if (versions != controllerVersions && !stopping) {
+            controllerVersions = versions;
+            requireServing().onControllerVersions(versions);
+            node.mailbox().sendToOthers(new ShardControlMessage.ControllerVersions(versions));
+        }
     }
 
     /** Applies committed metadata, unless the node was stopped during its start. */

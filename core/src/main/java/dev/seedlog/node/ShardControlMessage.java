@@ -14,6 +14,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.frame.PeerVersions;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,10 @@ sealed interface ShardControlMessage extends ShardMessage {
 
     /** To the first shard: the metadata change is applied. */
     record Applied(long number) implements ShardControlMessage {
+    }
+
+    /** To a worker: offer forwarded APIs in these versions. */
+    record ControllerVersions(PeerVersions versions) implements ShardControlMessage {
     }
 
     /** To a worker: serve clients. */

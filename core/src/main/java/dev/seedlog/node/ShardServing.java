@@ -35,6 +35,7 @@ import dev.seedlog.server.shard.ShardRequests;
 import dev.seedlog.server.shard.ShardWork;
 import dev.seedlog.server.telemetry.TelemetryService;
 import dev.seedlog.server.txn.TransactionService;
+import dev.seedlog.wire.frame.PeerVersions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ final class ShardServing {
 
     private final ServiceHost shard;
     private final SaslListeners logins;
+    private final ApiVersionsHandler apiVersions;
     private final List<BrokerService> services = new ArrayList<>();
     private final ApiTable localApis = new ApiTable();
     private final ApiTable forClients = new ApiTable();
@@ -65,7 +67,8 @@ final class ShardServing {
         add(groups);
         add(new TransactionService(shard, groups.coordinators(), data.controller()::allocateProducerIds));
         add(new TelemetryService(shard));
-        new ApiVersionsHandler(forClients, metadata, features).register(localApis);
+        apiVersions = new ApiVersionsHandler(forClients, metadata, features);
+        apiVersions.register(localApis);
         SaslHandlers.register(localApis);
     }
 
@@ -118,6 +121,11 @@ final class ShardServing {
     /** Applies committed metadata, after the replicas have applied it. */
     void onMetadata(MetadataDelta delta) {
         services.forEach(service -> service.onMetadata(delta));
+    }
+
+    /** Offers forwarded APIs in the versions of the active controller. */
+    void onControllerVersions(PeerVersions versions) {
+        apiVersions.onControllerVersions(versions);
     }
 
     /** Reports the services and the requests of the clients. */

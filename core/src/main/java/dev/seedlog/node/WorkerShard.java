@@ -94,6 +94,8 @@ final class WorkerShard implements ShardProgram {
             requireData().onMetadata(changed.image(), changed.delta());
             requireServing().onMetadata(changed.delta());
             sendToFirstShard(new ShardControlMessage.Applied(changed.number()));
+        } else if (mail instanceof ShardControlMessage.ControllerVersions active) {
+            requireServing().onControllerVersions(active.versions());
         } else if (mail instanceof ShardControlMessage.Serve) {
             become(WorkerState.SERVING);
             requireServing().clients().serve();

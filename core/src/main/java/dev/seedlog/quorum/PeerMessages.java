@@ -22,9 +22,12 @@ import dev.seedlog.wire.message.FetchSnapshotResponse;
 import dev.seedlog.wire.message.UpdateRaftVoterResponse;
 import dev.seedlog.wire.message.VoteResponse;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Translates the kernel's requests into messages for other replicas, and their responses back. */
 final class PeerMessages {
+
+    private static final short PRE_VOTE_VERSION = 2;
 
     private final String listener;
     private final FetchedBatchReader batches;
@@ -51,16 +54,16 @@ final class PeerMessages {
         return Api.FETCH_SNAPSHOT;
     }
 
-    /** The message of a request, in the latest version of its API. */
-    static WireMessage message(RaftRequest request) {
+    /** The message of a request; null for a pre-vote in a version without them. */
+    static @Nullable WireMessage message(RaftRequest request, short version) {
         if (request instanceof RaftRequest.Vote vote) {
-            return VoteMessages.request(vote);
+            return vote.preVote() && version < PRE_VOTE_VERSION ? null : VoteMessages.request(vote);
         } else if (request instanceof RaftRequest.BeginQuorumEpoch begin) {
             return BeginQuorumEpochMessages.request(begin);
         } else if (request instanceof RaftRequest.EndQuorumEpoch end) {
             return EndQuorumEpochMessages.request(end);
         } else if (request instanceof RaftRequest.Fetch fetch) {
-            return FetchMessages.request(fetch, Api.FETCH.highestVersion());
+            return FetchMessages.request(fetch, version);
         } else if (request instanceof RaftRequest.UpdateVoter update) {
             return VoterChangeMessages.request(update);
         }

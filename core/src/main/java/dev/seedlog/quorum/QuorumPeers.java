@@ -21,7 +21,9 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ChannelListener;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.frame.RequestChannel;
+import dev.seedlog.wire.frame.PeerChannel;
+import dev.seedlog.wire.frame.PeerConnector;
+import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.ResponseHandler;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,7 @@ final class QuorumPeers {
     private final ShardEnv env;
     private final QuorumSettings settings;
     private final FrameBuffers frames;
+    private final PeerConnector connector;
     private final Consumer<RaftInput> kernel;
     private final PeerMessages messages;
     private final Map<Integer, Peer> peers = new TreeMap<>();
@@ -74,6 +77,7 @@ final class QuorumPeers {
         this.env = env;
         this.settings = settings;
         this.frames = new FrameBuffers(FRAME_BYTES, env.timers());
+        this.connector = new PeerConnector(env, frames, "raft-client-" + settings.nodeId(), LARGEST_RESPONSE_BYTES);
         this.kernel = kernel;
         this.messages = new PeerMessages(settings.listener(), recordReader);
     }
@@ -257,6 +261,16 @@ final class QuorumPeers {
         }
 
         @Override
+        public void onUnsupported(String problem) {
+            if (api == Api.VOTE) {
+                // The kernel skips the pre-vote then (KIP-996).
+                guard.accept(() -> onResponse.accept(new RaftResponse.Rejected(ErrorCode.UNSUPPORTED_VERSION)));
+            } else {
+                onLost.run();
+            }
+        }
+
+        @Override
         public void onLost(CloseReason why) {
             onLost.run();
         }
@@ -266,7 +280,7 @@ final class QuorumPeers {
     private final class Peer implements ChannelListener {
         private final int id;
         private @Nullable HostPort address;
-        private @Nullable RequestChannel channel;
+        private @Nullable PeerChannel channel;
         private long backoffNanos;
         private long retryAtNanos = Long.MIN_VALUE;
         private boolean connected;
@@ -306,18 +320,16 @@ final class QuorumPeers {
             address = to;
             connected = false;
             verdict = HistoryCheck.Verdict.UNKNOWN;
-            channel = new RequestChannel(env, frames, to, "raft-client-" + settings.nodeId(),
-                    LARGEST_RESPONSE_BYTES, this);
+            channel = connector.connect(id < 0 ? "The controller" : "Controller " + id, to, this);
             return true;
         }
 
         void call(RaftRequest request, Consumer<RaftResponse> onResponse, Runnable onLost) {
             Api api = PeerMessages.api(request);
             // The request is lost after controller.quorum.request.timeout.ms.
-            if (requireNonNull(channel).closed()
-                    || !channel.send(api, api.highestVersion(), PeerMessages.message(request),
-                            settings.timeouts().requestNanos(),
-                            new Receiver(api, requireNonNull(address), onResponse, onLost))) {
+            if (!requireNonNull(channel).send(PeerRequest.of(api, version -> PeerMessages.message(request, version)),
+                    settings.timeouts().requestNanos(),
+                    new Receiver(api, requireNonNull(address), onResponse, onLost))) {
                 onLost.run();
             }
         }

@@ -43,11 +43,13 @@ class BrokerConnectionsTest {
     void requestsShareAConnectionUntilItEnds() {
         ask("one", 2);
         ask("two", 2);
-        peer.respond(0, 0);
+        peer.serves(Api.API_VERSIONS, 0, 0);
+        peer.respond(1, 0);
         peer.end(CloseReason.RESET);
         assertEquals(List.of("one: 0", "two: NETWORK_EXCEPTION"), heard);
         ask("three", 2);
-        peer.respond(0, 0);
+        peer.serves(Api.API_VERSIONS, 0, 0);
+        peer.respond(1, 0);
         assertEquals("three: 0", heard.get(2));
         assertEquals(2, peer.connected().size());
     }

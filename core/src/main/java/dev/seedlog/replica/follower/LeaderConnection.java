@@ -10,7 +10,9 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.frame.ChannelListener;
 import dev.seedlog.wire.frame.FrameBuffers;
-import dev.seedlog.wire.frame.RequestChannel;
+import dev.seedlog.wire.frame.PeerChannel;
+import dev.seedlog.wire.frame.PeerConnector;
+import dev.seedlog.wire.frame.PeerRequest;
 import dev.seedlog.wire.frame.ResponseHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,17 +33,20 @@ final class LeaderConnection implements ChannelListener {
     private static final long LAST_RECONNECT_NANOS = 1_000_000_000L;
 
     private final ShardEnv env;
-    private final FrameBuffers buffers;
+    private final PeerConnector connector;
+    private final int leaderId;
     private final FollowerSettings settings;
     private final Timer retry;
     private @Nullable HostPort address;
-    private @Nullable RequestChannel channel;
+    private @Nullable PeerChannel channel;
     private long backoffNanos;
 
     /** Creates it without connecting. */
-    LeaderConnection(ShardEnv env, FrameBuffers buffers, FollowerSettings settings) {
+    LeaderConnection(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, int leaderId) {
         this.env = env;
-        this.buffers = buffers;
+        this.connector =
+                new PeerConnector(env, buffers, "broker-" + settings.brokerId() + "-fetcher", LARGEST_RESPONSE_BYTES);
+        this.leaderId = leaderId;
         this.settings = settings;
         // The end of the turn connects again.
         this.retry = env.timers().create("leader reconnect", () -> {});
@@ -82,12 +87,10 @@ final class LeaderConnection implements ChannelListener {
             return false;
         }
         if (channel == null) {
-            channel = new RequestChannel(env, buffers, requireNonNull(address),
-                    "broker-" + settings.brokerId() + "-fetcher",
-                    LARGEST_RESPONSE_BYTES, this);
+            channel = connector.connect("Broker " + leaderId, requireNonNull(address), this);
         }
         // replica.socket.timeout.ms begins after the time that the leader may wait.
-        return channel.send(api, api.highestVersion(), request, settings.timeoutNanos() + waitNanos, handler);
+        return channel.send(PeerRequest.of(api, version -> request), settings.timeoutNanos() + waitNanos, handler);
     }
 
     /** Closes the connection. The handlers of pending requests are called. */
@@ -122,6 +125,11 @@ final class LeaderConnection implements ChannelListener {
     @Override
     public void onConnected() {
         backoffNanos = 0;
+    }
+
+    @Override
+    public void onUnsupported() {
+        pause();
     }
 
     @Override

@@ -76,7 +76,7 @@ final class ReplicaFetcher {
      * @param metrics counts it
      */
     ReplicaFetcher(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, LongSupplier brokerEpoch,
-            ReplicationThrottle throttle, BrokerTopicMetrics metrics) {
+            ReplicationThrottle throttle, BrokerTopicMetrics metrics, int leaderId) {
         this.metrics = metrics;
         this.requests = new Meter("requests", env.clock()::nanoTime);
         this.fetchedBytes = new Meter("bytes", env.clock()::nanoTime);
@@ -84,7 +84,7 @@ final class ReplicaFetcher {
         this.settings = settings;
         this.brokerEpoch = brokerEpoch;
         FollowerRequests messages = new FollowerRequests(settings);
-        this.connection = new LeaderConnection(env, buffers, settings);
+        this.connection = new LeaderConnection(env, buffers, settings, leaderId);
         this.locator = new OffsetLocator(connection, messages, new Located());
         this.session = new FollowerSession(messages);
         this.redials = new Redials(env);

@@ -72,7 +72,7 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
         FollowedPartition partition = new FollowedPartition(topicId, log, leaderEpoch, inSync);
         ReplicaFetcher fetcher = byLeader.get(leader);
         if (fetcher == null) {
-            fetcher = new ReplicaFetcher(env, buffers, settings, brokerEpoch, throttle, metrics);
+            fetcher = new ReplicaFetcher(env, buffers, settings, brokerEpoch, throttle, metrics, leader);
             byLeader.put(leader, fetcher);
             HostPort address = addresses.get(leader);
             if (address != null) {

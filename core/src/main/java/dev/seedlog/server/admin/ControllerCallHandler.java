@@ -29,7 +29,7 @@ final class ControllerCallHandler<Q extends WireMessage, A extends WireMessage> 
 
     /** Starts the row of such an API. */
     static <Q extends WireMessage> ApiRow<Q> row(ApiTable apis, ControllerCall<Q, ?> call) {
-        return apis.serve(call.api(), call.requests()).failsWith(call::failed);
+        return apis.serve(call.api(), call.requests()).forwarded().failsWith(call::failed);
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class ApiRow<Q extends WireMessage> {
     private boolean isOpen;
     private short lowestVersion;
     private short highestVersion;
-    private RequestOwner<Q> owner = new RequestOwner.FirstShard<>();
+    private RequestOwner<Q> owner = new RequestOwner.FirstShard<>(false);
     private QuotaClass quota = QuotaClass.REQUEST_TIME;
     private Predicate<Q> exempt = request -> false;
     private FailureResponse<Q> failure = (request, version, error) -> null;
@@ -55,6 +55,12 @@ public final class ApiRow<Q extends WireMessage> {
     public ApiRow<Q> versions(int lowest, int highest) {
         lowestVersion = (short) lowest;
         highestVersion = (short) highest;
+        return this;
+    }
+
+    /** The active controller decides requests, so clients are offered only versions that it has. */
+    public ApiRow<Q> forwarded() {
+        owner = new RequestOwner.FirstShard<>(true);
         return this;
     }
 

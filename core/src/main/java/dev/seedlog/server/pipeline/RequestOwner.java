@@ -20,9 +20,10 @@ public sealed interface RequestOwner<Q extends WireMessage> {
     /**
      * The first shard, which has the controller and gets metadata first.
      *
+     * @param isForwarded whether a broker passes requests on to the active controller
      * @param <Q> the request's type
      */
-    record FirstShard<Q extends WireMessage>() implements RequestOwner<Q> {
+    record FirstShard<Q extends WireMessage>(boolean isForwarded) implements RequestOwner<Q> {
     }
 
     /**

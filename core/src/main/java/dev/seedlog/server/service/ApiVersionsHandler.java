@@ -9,6 +9,7 @@ import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.PeerVersions;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ApiVersionsResponse;
 import java.util.ArrayList;
@@ -32,12 +33,18 @@ public final class ApiVersionsHandler {
     private final ApiTable served;
     private final MetadataView metadata;
     private final FeatureFacts features;
+    private PeerVersions controller = PeerVersions.CURRENT;
 
     /** Creates the handler for the APIs of a table. */
     public ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features) {
         this.served = served;
         this.metadata = metadata;
         this.features = features;
+    }
+
+    /** Limits the forwarded APIs to the versions of the active controller (KIP-590). */
+    public void onControllerVersions(PeerVersions versions) {
+        controller = versions;
     }
 
     /** Adds the row of ApiVersions, which every listener and every shard has. */
@@ -69,8 +76,8 @@ public final class ApiVersionsHandler {
             context.connection().software(
                     new RequestOrigin.Software(request.clientSoftwareName(), request.clientSoftwareVersion()));
         }
-        List<ApiVersionsResponse.ApiVersion> versions = new ArrayList<>();
-        served.definitions().forEach(each -> versions.add(version(each)));
+        List<ApiVersionsResponse.ApiVersion> versions = served.definitions().stream().map(this::version)
+                .filter(range -> range.minVersion() <= range.maxVersion()).toList();
         List<ApiVersionsResponse.FinalizedFeatureKey> finalized = new ArrayList<>();
         metadata.image().features().withLevel(SupportedFeatures.KRAFT, (short) features.kraftVersion().getAsInt())
                 .finalized().forEach((feature, level) -> finalized.add(ApiVersionsResponse.FinalizedFeatureKey.builder()
@@ -91,9 +98,14 @@ public final class ApiVersionsHandler {
         return supported;
     }
 
-    private static ApiVersionsResponse.ApiVersion version(ApiDefinition<?> each) {
+    private ApiVersionsResponse.ApiVersion version(ApiDefinition<?> each) {
         short lowest = each.api() == Api.PRODUCE ? 0 : each.lowestVersion();
+        short highest = each.highestVersion();
+        if (each.isForwarded()) {
+            lowest = (short) Math.max(lowest, controller.lowest(each.api()));
+            highest = (short) Math.min(highest, controller.highest(each.api()));
+        }
         return ApiVersionsResponse.ApiVersion.builder().apiKey(each.api().id()).minVersion(lowest)
-                .maxVersion(each.highestVersion()).build();
+                .maxVersion(highest).build();
     }
 }

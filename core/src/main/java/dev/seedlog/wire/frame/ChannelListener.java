@@ -13,6 +13,10 @@ public interface ChannelListener {
     default void onRejected(String reason) {
     }
 
+    /** A {@link PeerChannel} has no common version for a request. The connection stays open. */
+    default void onUnsupported() {
+    }
+
     /** The connection was closed or could not be established. The handlers of pending requests were called before. */
     void onClosed(CloseReason why);
 

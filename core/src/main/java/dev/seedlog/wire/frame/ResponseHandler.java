@@ -18,4 +18,9 @@ public interface ResponseHandler {
 
     /** The connection was closed without a response. Unless it was refused, the request may have been processed. */
     void onLost(CloseReason why);
+
+    /** A {@link PeerChannel} did not send the request, because the peer would not understand it. */
+    default void onUnsupported(String problem) {
+        onLost(CloseReason.PROTOCOL_ERROR);
+    }
 }

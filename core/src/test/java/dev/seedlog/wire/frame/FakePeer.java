@@ -8,6 +8,7 @@ import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
 import dev.seedlog.env.Listener;
 import dev.seedlog.env.Network;
+import dev.seedlog.wire.Api;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,12 @@ public final class FakePeer implements Network, Connection {
     public void respond(int correlationId, int errorCode) {
         deliver(ByteBuffer.allocate(14).putInt(10).putInt(correlationId).putShort((short) errorCode).putInt(0)
                 .array());
+    }
+
+    /** Responds to the first request of a connection: this peer serves one API in these versions. */
+    public void serves(Api api, int lowest, int highest) {
+        deliver(ByteBuffer.allocate(20).putInt(16).putInt(0).putShort((short) 0).putInt(1).putShort(api.id())
+                .putShort((short) lowest).putShort((short) highest).array());
     }
 
     /** Delivers bytes. */

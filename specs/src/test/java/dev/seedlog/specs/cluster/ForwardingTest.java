@@ -29,6 +29,8 @@ import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.connection.ConnectionManager;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.pipeline.RequestPipeline;
+import dev.seedlog.server.service.ApiVersionsHandler;
+import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.wire.Api;
@@ -40,6 +42,7 @@ import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DescribeQuorumRequest;
 import dev.seedlog.wire.message.DescribeQuorumResponse;
+import dev.seedlog.wire.message.EnvelopeRequest;
 import dev.seedlog.wire.message.RequestHeader;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
 import java.util.ArrayList;
@@ -91,6 +94,7 @@ class ForwardingTest {
     private void start() {
         apis.serve(Api.CREATE_TOPICS, CreateTopicsRequest::read).needsNoPermission().handledBy(
                 (context, request) -> context.respond(CreateTopicsResponse.builder().build()));
+        new ApiVersionsHandler(apis, () -> image, new FeatureFacts(() -> 0, () -> 0)).register(apis);
         Script[] controller = new Script[1];
         world.node("controller").start(1, (env, control) -> controller[0] = new Script(env, control));
         world.node("broker").start(1, (env, control) -> broker = new Script(env, control));
@@ -186,15 +190,26 @@ class ForwardingTest {
     }
 
     @Test
-    void aRequestThatEndsItsConnectionHoldsUpNoOther() {
+    void aRequestThatTheControllerLacksFailsAlone() {
         start();
         askQuorumThenTopics();
-        assertEquals(List.of("topics responded"), outcomes, "this controller does not know DescribeQuorum");
+        assertEquals(List.of("quorum " + ErrorCode.UNSUPPORTED_VERSION, "topics responded"), outcomes);
     }
 
-    /** This controller does not know Envelope, so it closes the connection, as it does for one that is too large. */
+    @Test
+    void aRequestThatEndsItsConnectionHoldsUpNoOther() {
+        apis.serve(Api.DESCRIBE_QUORUM, DescribeQuorumRequest::read).needsNoPermission()
+                .handledBy((context, request) -> context.connection().reject("too large"));
+        start();
+        askQuorumThenTopics();
+        assertEquals(List.of("topics responded"), outcomes);
+    }
+
+    /** This controller closes the connection at each Envelope, as it does for one that is too large. */
     @Test
     void requestsOfClientsThatEndTheirConnectionsDoNotBlockAllChannels() {
+        apis.serve(Api.ENVELOPE, EnvelopeRequest::read).needsNoPermission()
+                .handledBy((context, request) -> context.connection().reject("too large"));
         start();
         ClientInfo alice = new ClientInfo(Principal.ANONYMOUS, new HostPort("127.0.0.1", 1), "CLIENTS");
         broker.submit(env -> {

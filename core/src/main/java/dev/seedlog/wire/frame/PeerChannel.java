@@ -1,0 +1,202 @@
+package dev.seedlog.wire.frame;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.env.Clock;
+import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.metric.TrafficMeter;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireEncodingException;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.WireReader;
+import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
+import java.util.ArrayDeque;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to another node, which may be Kafka or another release. Each request has the highest version that both
+ * nodes have (KIP-35).
+ *
+ * <p>The first request is preceded by ApiVersions, and requests wait in their order for its response. The result holds
+ * as long as the connection, because a node changes its software only by a restart.
+ *
+ * <p>A request without a common version ends in {@link ResponseHandler#onUnsupported}, but never during {@link #send}.
+ * The connection stays open for other requests.
+ */
+public final class PeerChannel {
+    /** Every release serves this version of ApiVersions. */
+    private static final short API_VERSIONS_VERSION = 0;
+    private static final int MAX_WAITING = 10_000;
+
+    private final Clock clock;
+    private final String peer;
+    private final RepeatedEvents warnings;
+    private final ChannelListener listener;
+    private final Timer drain;
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final RequestChannel channel;
+    private @Nullable PeerVersions versions;
+
+    PeerChannel(ShardEnv env, String peer, RepeatedEvents warnings, ChannelListener listener,
+            Function<ChannelListener, RequestChannel> connect) {
+        this.clock = env.clock();
+        this.peer = peer;
+        this.warnings = warnings;
+        this.listener = listener;
+        this.drain = env.timers().create("peer requests", this::sendWaiting);
+        this.channel = connect.apply(new Ends());
+    }
+
+    /**
+     * Sends a request, as {@link RequestChannel#send} does. The message must stay valid beyond the turn.
+     *
+     * @return false if the connection is closed or full; the handler is not called then
+     */
+    public boolean send(PeerRequest request, long timeoutNanos, ResponseHandler handler) {
+        if (closed() || waiting.size() >= MAX_WAITING) {
+            return false;
+        }
+        if (waiting.isEmpty() && versions != null) {
+            short version = commonVersion(request);
+            WireMessage message = version < 0 ? null : request.body().in(version);
+            if (message != null) {
+                return channel.send(request.api(), version, message, timeoutNanos, handler);
+            }
+            drain.startIn(0);
+        } else if (waiting.isEmpty() && !channel.send(Api.API_VERSIONS, API_VERSIONS_VERSION,
+                ApiVersionsRequest.builder().build(), timeoutNanos, new Handshake())) {
+            return false;
+        }
+        return waiting.add(new Waiting(request, timeoutNanos, handler));
+    }
+
+    /** The peer's versions. They are known when a message is created, and when a response arrives. */
+    public PeerVersions versions() {
+        return requireNonNull(versions);
+    }
+
+    /** Whether the connection is closed. */
+    public boolean closed() {
+        return channel.closed();
+    }
+
+    /** Closes the connection. The handlers of pending requests are called. */
+    public void close(CloseReason why) {
+        channel.close(why);
+    }
+
+    /** See {@link FrameAssembler#pollStalled}. */
+    public boolean pollStalled() {
+        return channel.pollStalled();
+    }
+
+    /** The highest common version; -1 without one. */
+    private short commonVersion(PeerRequest request) {
+        short version = (short) Math.min(request.maxVersion(), versions().highest(request.api()));
+        return version >= request.minVersion() && versions().serves(request.api(), version) ? version : -1;
+    }
+
+    private void sendWaiting() {
+        while (!waiting.isEmpty()) {
+            Waiting next = waiting.poll();
+            Api api = next.request.api();
+            short version = commonVersion(next.request);
+            WireMessage message = version < 0 ? null : next.request.body().in(version);
+            if (version < 0) {
+                reject(next, describeMismatch(next.request));
+            } else if (message == null) {
+                next.handler.onUnsupported(peer + " is too old for this " + api + " request.");
+            } else {
+                sendWaiting(next, version, message);
+            }
+        }
+    }
+
+    private void sendWaiting(Waiting next, short version, WireMessage message) {
+        boolean isSent;
+        try {
+            isSent = channel.send(next.request.api(), version, message, next.timeoutNanos, next.handler);
+        } catch (WireEncodingException e) {
+            reject(next, peer + " cannot get this " + next.request.api() + " request: " + e.getMessage());
+            return;
+        }
+        if (!isSent) {
+            waiting.addFirst(next);
+            close(CloseReason.OVER_LIMIT);
+        }
+    }
+
+    private void reject(Waiting request, String problem) {
+        warnings.add(clock.nanoTime(), problem, "");
+        listener.onUnsupported();
+        request.handler.onUnsupported(problem);
+    }
+
+    private String describeMismatch(PeerRequest request) {
+        Api api = request.api();
+        if (versions().highest(api) < 0) {
+            return peer + " does not serve " + api + ". Check that this is the right listener, and that the node runs"
+                    + " Seedlog, or Kafka 3.9 or later in KRaft mode.";
+        }
+        return peer + " serves " + api + " in versions " + versions().lowest(api) + " to " + versions().highest(api)
+                + ", but this node sends " + request.minVersion() + " to " + request.maxVersion() + ". Upgrade "
+                + (versions().lowest(api) > request.maxVersion() ? "this node." : "that node to Kafka 3.9 or later.");
+    }
+
+    private record Waiting(PeerRequest request, long timeoutNanos, ResponseHandler handler) {
+    }
+
+    /** Receives the peer's versions. */
+    private final class Handshake implements ResponseHandler {
+        @Override
+        public void onResponse(WireReader body, short version) {
+            ApiVersionsResponse response = ApiVersionsResponse.read(body, version);
+            if (response.errorCode() == ErrorCode.NONE.code()) {
+                versions = new PeerVersions(response.apiKeys());
+                sendWaiting();
+            } else {
+                warnings.add(clock.nanoTime(), peer + " rejects " + Api.API_VERSIONS + " with "
+                        + ErrorCode.forCode(response.errorCode()) + ". See its log.", "");
+                close(CloseReason.PROTOCOL_ERROR);
+            }
+        }
+
+        @Override
+        public void onLost(CloseReason why) {
+            // The end of the connection fails the waiting requests.
+        }
+    }
+
+    /** Fails the waiting requests before the listener learns that the connection has ended. */
+    private final class Ends implements ChannelListener {
+        @Override
+        public TrafficMeter traffic() {
+            return listener.traffic();
+        }
+
+        @Override
+        public void onConnected() {
+            listener.onConnected();
+        }
+
+        @Override
+        public void onRejected(String reason) {
+            listener.onRejected(reason);
+        }
+
+        @Override
+        public void onClosed(CloseReason why) {
+            drain.stop();
+            while (!waiting.isEmpty()) {
+                waiting.poll().handler.onLost(why);
+            }
+            listener.onClosed(why);
+        }
+    }
+}
