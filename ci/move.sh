@@ -154,5 +154,6 @@ clients=
 bin/seedlog check "$work/history.edn"
 grep -q ':type :ok.*:commit-from' "$work/history.edn" || fail "no transaction was committed"
 grep -qE '^__consumer_offsets [0-9]+ [1-9]' "$work"/?/data-?/cleaner-offset-checkpoint || fail "no cleaner has run"
+! grep -A 3 'Error due to' "$work"/?/out || fail "a thread of Kafka has died"
 cat "$work/verdict"
 echo "three nodes went from $system $version to this Seedlog and back"

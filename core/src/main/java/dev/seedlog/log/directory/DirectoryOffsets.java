@@ -74,7 +74,7 @@ final class DirectoryOffsets {
         this.highWatermarks = new CheckpointFile(disk, directory, LogFileNames.HIGH_WATERMARKS,
                 () -> OffsetCheckpoint.encode(offsets(LogOffsets::highWatermark)));
         this.cleaned = new CheckpointFile(disk, directory, LogFileNames.CLEANER_OFFSETS,
-                () -> OffsetCheckpoint.encode(compacted));
+                () -> OffsetCheckpoint.encodeForCleaner(compacted, directory));
     }
 
     /**

@@ -34,8 +34,13 @@ public final class CheckpointText {
 
     /** Encodes a checkpoint whose entries have {@code fieldCount} fields, and adds its checksum. */
     public static byte[] encodeWithChecksum(List<String> lines, int fieldCount) {
+        return encodeWithChecksum(lines, fieldCount, 0);
+    }
+
+    /** The same, with another number in the fields between name and checksum. Readers ignore it. */
+    static byte[] encodeWithChecksum(List<String> lines, int fieldCount, int filler) {
         List<String> all = new ArrayList<>(lines);
-        all.add(CHECKSUM + " 0".repeat(fieldCount - 2) + " " + checksumOf(lines));
+        all.add(CHECKSUM + (" " + filler).repeat(fieldCount - 2) + " " + checksumOf(lines));
         return encode(all);
     }
 

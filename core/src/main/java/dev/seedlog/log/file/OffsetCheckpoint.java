@@ -20,6 +20,15 @@ public final class OffsetCheckpoint {
         return CheckpointText.encodeWithChecksum(lines(offsets), FIELDS);
     }
 
+    /**
+     * Encodes the offsets with a checksum entry whose partition depends on the log directory. Kafka's cleaner merges
+     * the checkpoints of all directories, and its thread dies if a partition is in two of them.
+     */
+    public static byte[] encodeForCleaner(SortedMap<TopicPartition, Long> offsets, String directory) {
+        int partition = (int) CheckpointText.checksumOf(List.of(directory)) & Integer.MAX_VALUE;
+        return CheckpointText.encodeWithChecksum(lines(offsets), FIELDS, partition);
+    }
+
     /** Encodes the offsets as Kafka does. */
     public static byte[] encodeWithoutChecksum(SortedMap<TopicPartition, Long> offsets) {
         return CheckpointText.encode(lines(offsets));

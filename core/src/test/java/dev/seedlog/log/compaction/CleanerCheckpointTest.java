@@ -1,6 +1,8 @@
 package dev.seedlog.log.compaction;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
@@ -11,7 +13,9 @@ import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.OffsetCheckpoint;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -138,5 +142,16 @@ class CleanerCheckpointTest {
         copies.start();
         assertEquals(2, LogInternals.compactedBelow(copies.load()));
         assertEquals(offset, copies.directory.cleanedUpTo(LogWorld.PARTITION));
+    }
+
+    @Test
+    void kafkaFindsNoPartitionInTwoDirectories() {
+        assertNotEquals(partitionOfChecksum("/data/a"), partitionOfChecksum("/data/b"));
+    }
+
+    private static int partitionOfChecksum(String directory) {
+        byte[] file = OffsetCheckpoint.encodeForCleaner(new TreeMap<>(), directory);
+        assertEquals(Map.of(), OffsetCheckpoint.decode(directory, file));
+        return Integer.parseInt(new String(file, UTF_8).split(" ", -1)[1]);
     }
 }

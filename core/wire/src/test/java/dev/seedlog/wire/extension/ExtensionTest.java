@@ -2,13 +2,18 @@ package dev.seedlog.wire.extension;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Earlier releases and stored metadata have these fields, so their tags and layouts must never change. */
@@ -57,6 +62,15 @@ class ExtensionTest {
             assertNull(DirectoryEpochsField.in(request));
             assertNull(ReplicaLimitField.in(request));
         }
+    }
+
+    @Test
+    void thePageHasEachExtension() throws IOException {
+        String page = Files.readString(Path.of("../../specs/protocol/extensions.md"));
+
+        Pattern.compile("\"name\": \"(\\w+)\"")
+                .matcher(Files.readString(Path.of("src/main/definitions/extensions.json"))).results()
+                .forEach(name -> assertTrue(page.contains("`" + name.group(1) + "`"), name.group(1)));
     }
 
     private static BrokerRegistrationRequest carrierOf(List<UnknownTaggedField> fields) {
