@@ -107,4 +107,14 @@ public final class MetadataBudget {
                 .ifPresentOrElse(account -> budget.report(report, usage.of(account), limitOf(account, image)),
                         () -> budget.report(report, 0, budget.max())));
     }
+
+    /** The warnings for the accounts that an image exceeds. Only the replicas of this broker count. */
+    public List<String> excesses(MetadataImage image, int brokerId) {
+        MetadataUsage usage = MetadataUsage.ofImage(image);
+        return usage.byAccount().keySet().stream()
+                .filter(account -> account.kind() != MetadataAccount.Kind.REPLICAS
+                        || account.equals(MetadataAccount.replicasOf(brokerId)))
+                .flatMap(account -> requireNonNull(budgets.get(account.kind())).excess(usage.of(account)).stream())
+                .toList();
+    }
 }

@@ -1,7 +1,10 @@
 package dev.seedlog.controller;
 
+import dev.seedlog.metadata.ImageSnapshot;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.RecordApplier;
+import dev.seedlog.metadata.SupportedFeatures;
 import java.util.Map;
 import org.pcollections.TreePMap;
 
@@ -25,5 +28,17 @@ record MetadataUsage(TreePMap<MetadataAccount, Long> byAccount) {
             next = size == 0 ? next.minus(charge.getKey()) : next.plus(charge.getKey(), size);
         }
         return new MetadataUsage(next);
+    }
+
+    /** The usage of a controller that has loaded this image. */
+    static MetadataUsage ofImage(MetadataImage image) {
+        RecordApplier applier = new RecordApplier(SupportedFeatures.CURRENT);
+        MetadataUsage usage = EMPTY;
+        MetadataImage loaded = MetadataImage.EMPTY;
+        for (MetadataRecord record : ImageSnapshot.records(image)) {
+            usage = usage.after(loaded, record);
+            loaded = applier.apply(loaded, record, 0);
+        }
+        return usage;
     }
 }

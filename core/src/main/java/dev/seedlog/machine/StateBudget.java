@@ -6,6 +6,7 @@ import dev.seedlog.env.Clock;
 import dev.seedlog.metric.BudgetMetrics;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,5 +75,12 @@ public final class StateBudget {
     /** Reports the budget with the size and the limit of its fullest account. */
     public void report(MetricReport report, long used, long limit) {
         BudgetMetrics.report(report, resource, used, limit, rejections);
+    }
+
+    /** The warning for state of this size that a node is about to load; empty if it is within the limit. */
+    public Optional<String> excess(long used) {
+        return used <= max() ? Optional.empty()
+                : Optional.of("The budget " + resource + " is exceeded: " + used + " of " + max() + " are used. The"
+                        + " node starts, but rejects growth. Give it more heap, or raise " + key);
     }
 }

@@ -23,6 +23,10 @@ import org.pcollections.TreePMap;
  */
 public final class RecordApplier {
 
+    /** The applier for metadata that is only inspected. It accepts each metadata version. */
+    public static final RecordApplier ANY_VERSION =
+            new RecordApplier(SupportedFeatures.none().with(MetadataVersion.FEATURE, 0, Short.MAX_VALUE));
+
     private final SupportedFeatures supported;
 
     /** An applier for a node with these features. */

@@ -53,7 +53,7 @@ final class NodeDirectories implements LogDirectory.Listener {
 
     private final ShardEnv env;
     private final NodeConfig config;
-    private final Listener listener;
+    private final @Nullable Listener listener;
     private final RandomSource random;
     private final Set<String> paths = new LinkedHashSet<>();
     private final List<LogDirectory> all = new ArrayList<>();
@@ -61,7 +61,7 @@ final class NodeDirectories implements LogDirectory.Listener {
     private @Nullable String clusterId;
     private int opening;
 
-    NodeDirectories(ShardEnv env, NodeConfig config, Listener listener) {
+    NodeDirectories(ShardEnv env, NodeConfig config, @Nullable Listener listener) {
         this.env = env;
         this.config = config;
         this.listener = listener;
@@ -70,6 +70,11 @@ final class NodeDirectories implements LogDirectory.Listener {
             paths.addAll(config.logDirs());
         }
         paths.add(config.metadataLogDir());
+    }
+
+    /** Directories that are never opened, so that nothing has to listen. */
+    static NodeDirectories toIdentify(ShardEnv env, NodeConfig config) {
+        return new NodeDirectories(env, config, null);
     }
 
     /**
@@ -276,12 +281,12 @@ final class NodeDirectories implements LogDirectory.Listener {
 
     @Override
     public void onOffline(LogDirectory directory, LogDirectoryOffline reason) {
-        listener.onDirectoryOffline(directory, reason);
+        requireNonNull(listener).onDirectoryOffline(directory, reason);
     }
 
     private void opened() {
         if (--opening == 0) {
-            listener.onAllOpen();
+            requireNonNull(listener).onAllOpen();
         }
     }
 

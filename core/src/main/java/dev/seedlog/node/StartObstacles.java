@@ -72,11 +72,11 @@ final class StartObstacles {
     }
 
     /** Searches an image. An earlier release has also tiered at level 0, so Kafka must have left a trace. */
-    void search(MetadataImage image, boolean hasKafkasRemoteIndexes) {
+    void search(MetadataImage image, boolean hasTraceOfKafka) {
         found.addAll(image.features().obstacles(SupportedFeatures.CURRENT));
         List<String> tiered = tieredTopics(image);
         if (!tiered.isEmpty() && image.features().level(SupportedFeatures.SEEDLOG) == 0
-                && (hasKafkasRemoteIndexes || image.topics().topic(KAFKA_TIER_TOPIC) != null)) {
+                && (hasTraceOfKafka || image.topics().topic(KAFKA_TIER_TOPIC) != null)) {
             found.add("Seedlog cannot read the remote records of topics that Kafka has tiered: " + names(tiered)
                     + ". While Kafka runs, copy each to a topic without tiering and delete it, or give up its remote"
                     + " records with remote.storage.enable=false,remote.log.delete.on.disable=true");

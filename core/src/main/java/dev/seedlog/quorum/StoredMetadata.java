@@ -9,9 +9,7 @@ import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataReplayException;
-import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.RecordApplier;
-import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
@@ -36,8 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class StoredMetadata {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredMetadata.class);
-    private static final RecordApplier APPLIER =
-            new RecordApplier(SupportedFeatures.none().with(MetadataVersion.FEATURE, 0, Short.MAX_VALUE));
 
     private final Disk disk;
     private final RecordReader reader;
@@ -70,6 +66,11 @@ public final class StoredMetadata {
     /** Whether Kafka has used the metadata log in a log directory last. */
     public static boolean isOfKafka(Disk disk, String logDirectory) {
         return QuorumStateStore.isOfKafka(disk, logDirectory + "/" + QuorumOpening.PARTITION);
+    }
+
+    /** Whether the metadata log in a log directory is being fetched again. */
+    public static boolean isUnderRepair(Disk disk, String logDirectory) {
+        return MetadataRepair.isPending(disk, logDirectory + "/" + QuorumOpening.PARTITION);
     }
 
     private void read(NodeConfig node) {
@@ -138,7 +139,7 @@ public final class StoredMetadata {
 
     private void apply(MetadataRecord record) {
         try {
-            image = types.contains(record.type()) ? APPLIER.apply(image, record, nextOffset) : image;
+            image = types.contains(record.type()) ? RecordApplier.ANY_VERSION.apply(image, record, nextOffset) : image;
         } catch (MetadataReplayException e) {
             LOG.debug("Skipped a record, because earlier ones are missing: {}", e.getMessage());
         }

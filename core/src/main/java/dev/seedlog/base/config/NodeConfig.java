@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,17 +69,27 @@ public final class NodeConfig {
      * @throws ConfigException with the key, its value and its source
      */
     public static NodeConfig withoutLogins(Config given) {
+        return withoutLogins(given, Runnable::run);
+    }
+
+    /**
+     * Like {@link #withoutLogins(Config)}, for a caller that wants all problems.
+     *
+     * @param checks runs each check, which may throw a {@link ConfigException}
+     * @throws ConfigException if the id, the roles or the listeners cannot be read
+     */
+    public static NodeConfig withoutLogins(Config given, Consumer<Runnable> checks) {
         Config config = TieredStorageSettings.withImpliedEnable(given);
         NodeConfig node = new NodeConfig(config, JaasFile.NONE);
-        node.checkListeners();
-        node.checkQuorum();
-        CordonedLogDirs.check(config, node.logDirs);
-        ConfigLimits.check(config);
-        node.checkAuthorizer();
-        config.entries().forEach(node::requireEffect);
-        node.checkTls();
-        node.checkSelector();
-        TieredStorageSettings.check(node);
+        checks.accept(node::checkListeners);
+        checks.accept(node::checkQuorum);
+        checks.accept(() -> CordonedLogDirs.check(config, node.logDirs));
+        checks.accept(() -> ConfigLimits.check(config));
+        checks.accept(node::checkAuthorizer);
+        config.entries().forEach(entry -> checks.accept(() -> node.requireEffect(entry)));
+        checks.accept(node::checkTls);
+        checks.accept(node::checkSelector);
+        checks.accept(() -> TieredStorageSettings.check(node));
         return node;
     }
 

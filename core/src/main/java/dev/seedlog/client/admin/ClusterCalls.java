@@ -7,6 +7,7 @@ import dev.seedlog.wire.extension.LoginRejections;
 import dev.seedlog.wire.extension.RejectedLoginsField;
 import dev.seedlog.wire.extension.SetAsideField;
 import dev.seedlog.wire.extension.ShortOfRoomField;
+import dev.seedlog.wire.extension.SoftwareField;
 import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.extension.StoreStatusField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The admin calls that describe the brokers of a cluster (KIP-700). */
@@ -60,6 +62,22 @@ public final class ClusterCalls {
                             .map(broker -> new Broker(broker.brokerId(), new HostPort(broker.host(), broker.port()),
                                     broker.rack(), broker.isFenced()))
                             .sorted(Comparator.comparing(Broker::id)).toList());
+                });
+    }
+
+    /** The highest {@code seedlog.version} of each registered node. Kafka and earlier releases know none. */
+    public static AdminCall<Map<Integer, Integer>> announcedLevels(AdminCall.Target broker) {
+        return new SimpleCall<>(Api.DESCRIBE_CLUSTER, broker, version -> DescribeClusterRequest.builder()
+                .unknownTaggedFields(Extension.fields(new SoftwareField(List.of()))).build(), (body, version) -> {
+                    DescribeClusterResponse response = DescribeClusterResponse.read(body, version);
+                    SoftwareField software = SoftwareField.in(response);
+                    Map<Integer, Integer> levels = new TreeMap<>();
+                    if (software != null) {
+                        software.nodes().forEach(node -> levels.put(node.id(), node.level()));
+                    }
+                    return response.errorCode() != 0
+                            ? AdminCall.Response.failed(response.errorCode(), response.errorMessage())
+                            : AdminCall.Response.of(levels);
                 });
     }
 

@@ -1,13 +1,17 @@
 package dev.seedlog.client.admin;
 
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.ApiVersionsRequest;
+import dev.seedlog.wire.message.ApiVersionsResponse;
 import dev.seedlog.wire.message.UpdateFeaturesRequest;
 import dev.seedlog.wire.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import dev.seedlog.wire.message.UpdateFeaturesResponse;
 import dev.seedlog.wire.message.UpdateFeaturesResponse.UpdatableFeatureResult;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** Admin calls that change feature levels (KIP-584). */
+/** Admin calls that describe and change feature levels (KIP-584). */
 public final class FeatureCalls {
 
     private static final int TIMEOUT_MS = 10_000;
@@ -25,6 +29,20 @@ public final class FeatureCalls {
         private byte code() {
             return (byte) (ordinal() + 1);
         }
+    }
+
+    /** The finalized levels by feature. */
+    public static AdminCall<SortedMap<String, Short>> finalized() {
+        return new SimpleCall<>(Api.API_VERSIONS, SimpleCall.ANY,
+                version -> ApiVersionsRequest.builder().clientSoftwareName("seedlog").clientSoftwareVersion("1")
+                        .build(),
+                (body, version) -> {
+                    ApiVersionsResponse response = ApiVersionsResponse.read(body, version);
+                    SortedMap<String, Short> levels = new TreeMap<>();
+                    response.finalizedFeatures().forEach(each -> levels.put(each.name(), each.maxVersionLevel()));
+                    return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                            : AdminCall.Response.of(levels);
+                });
     }
 
     /** Sets the level of a feature. */

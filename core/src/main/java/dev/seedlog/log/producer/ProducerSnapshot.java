@@ -1,9 +1,15 @@
 package dev.seedlog.log.producer;
 
+import dev.seedlog.env.DirectoryEntry;
+import dev.seedlog.env.Disk;
+import dev.seedlog.env.DiskException;
 import dev.seedlog.log.file.CorruptFileException;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.SmallFiles;
 import dev.seedlog.record.Crc32c;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -47,6 +53,19 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
      */
     public boolean loadInto(ProducerStates producers, long compactedBelow) {
         return producers.load(decode("producer snapshot at offset " + offset, bytes), offset, compactedBelow);
+    }
+
+    /** The number of producer ids in the latest snapshot of a log's directory; 0 if it cannot be read. */
+    public static long countInLatest(Disk disk, String directory) {
+        try {
+            return disk.list(directory).stream().map(DirectoryEntry::name)
+                    .filter(name -> name.endsWith(LogFileNames.SNAPSHOT)).max(Comparator.naturalOrder())
+                    .map(name -> SmallFiles.read(disk, directory + "/" + name, Integer.MAX_VALUE))
+                    .map(bytes -> decode(directory, bytes).stream().map(ProducerEntry::producerId).distinct().count())
+                    .orElse(0L);
+        } catch (DiskException | CorruptFileException e) {
+            return 0;
+        }
     }
 
     /** Whether the bytes are a snapshot. */

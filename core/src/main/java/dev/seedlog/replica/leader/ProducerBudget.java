@@ -21,9 +21,10 @@ import org.slf4j.LoggerFactory;
  * Known producers, followers and recovery are never rejected.
  */
 public final class ProducerBudget {
-    private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
     /** The heap that a producer takes in a partition, with its last five batches. */
-    private static final int PRODUCER_BYTES = 288;
+    public static final int PRODUCER_BYTES = 288;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerBudget.class);
     private static final long COUNT_INTERVAL_NANOS = Nanos.ofSeconds(1);
 
     private final long maxProducers;

@@ -1,19 +1,26 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.ProcessRole;
+import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.ControllerImage;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.metadata.VersionRange;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.AuthorizedOperations;
 import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.SoftwareField;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 import dev.seedlog.wire.metadata.RegisterControllerRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Handles DescribeCluster, versions 0 to 2: returns the brokers, or on a controller listener the registered controllers
@@ -53,9 +60,18 @@ final class DescribeClusterHandler {
                 .brokers(ofController ? controllers(image, listener)
                         : brokers(image, listener, request.includeFencedBrokers()))
                 .endpointType(own)
+                .unknownTaggedFields(Extension.fields(SoftwareField.isIn(request) ? software(image.cluster()) : null))
                 .clusterAuthorizedOperations(
                         AuthorizedOperations.onCluster(request.includeClusterAuthorizedOperations()))
                 .build());
+    }
+
+    private static SoftwareField software(ClusterImage nodes) {
+        Map<Integer, VersionRange> announced = new TreeMap<>();
+        nodes.controllers().forEach((id, node) -> announced.put(id, node.supported(SupportedFeatures.SEEDLOG)));
+        nodes.brokers().forEach((id, node) -> announced.put(id, node.supported(SupportedFeatures.SEEDLOG)));
+        return new SoftwareField(announced.entrySet().stream()
+                .map(each -> new SoftwareField.Entry(each.getKey(), each.getValue().max())).toList());
     }
 
     private static ErrorCode mismatch(byte asked, short version) {

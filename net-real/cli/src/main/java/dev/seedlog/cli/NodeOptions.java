@@ -32,6 +32,17 @@ public class NodeOptions {
         return configFile;
     }
 
+    /** Whether any of these options is given. */
+    public boolean isGiven() {
+        return file() != null || dataDirectory != null || !overrides.isEmpty();
+    }
+
+    /** Reads the entries of all sources. */
+    ConfigSources sources(Map<String, String> environment) {
+        AgronaAccess.verify();
+        return ConfigSources.read(file(), environment, overrides, dataDirectory);
+    }
+
     /** Validates the entries of all sources. */
     Config config(List<ConfigEntry> entries) {
         return Config.of(entries);
@@ -51,8 +62,7 @@ public class NodeOptions {
 
     /** Like {@link #configure}, but does not touch the directories. */
     NodeConfig read(Map<String, String> environment, PrintWriter err) {
-        AgronaAccess.verify();
-        ConfigSources sources = ConfigSources.read(file(), environment, overrides, dataDirectory);
+        ConfigSources sources = sources(environment);
         NodeConfig node = NodeConfig.withoutLogins(config(sources.entries()));
         sources.warnings().forEach(warning -> err.println("warning: " + warning));
         node.warnings().forEach(warning -> err.println("warning: " + warning));

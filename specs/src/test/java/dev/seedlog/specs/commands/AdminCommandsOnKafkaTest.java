@@ -69,6 +69,11 @@ class AdminCommandsOnKafkaTest {
             run("config unset --broker 1 message.max.bytes").succeeds();
             awaitOutput("status", "\"health\":\"healthy\",\"problems\":[]");
             awaitOutput("status", "\"active_controller\":1");
+            awaitOutput("status", "\"lag\":0,\"software\":\"Kafka\"");
+            for (String source : List.of("-b " + servers, "-c " + folder.resolve("server.properties"))) {
+                String findings = run("migrate check " + source).fails(ExitStatus.VIOLATION, "1 obstacle").out();
+                assertTrue(findings.contains("disable --feature share.version"), findings);
+            }
         }
     }
 }

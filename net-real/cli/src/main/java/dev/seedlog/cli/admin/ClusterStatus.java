@@ -27,17 +27,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The state of brokers, quorum and partitions at one time, and what is wrong with them. */
-final class ClusterStatus {
+public final class ClusterStatus {
 
     /** A node that has not responded or fetched for this long counts as unreachable. An election is shorter. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
     private static final int MAX_PARTITION_ROWS = 20;
+    private static final String SEEDLOG = "Seedlog";
+    private static final String KAFKA = "Kafka";
     private static final String UP = "up";
     private static final String UNREACHABLE = "unreachable";
 
     private final ClientSession session;
     private final Duration maxWait;
     private final List<String> problems = new ArrayList<>();
+    private final Map<Integer, String> software = new TreeMap<>();
     private final Report report = new Report();
 
     private ClusterStatus(ClientSession session) {
@@ -57,6 +60,11 @@ final class ClusterStatus {
         return status;
     }
 
+    /** The reasons why a cluster is unhealthy. */
+    public static List<String> problemsOf(ClientSession session) {
+        return of(session, false).problems;
+    }
+
     boolean isHealthy() {
         return problems.isEmpty();
     }
@@ -68,10 +76,10 @@ final class ClusterStatus {
     private void collect(boolean listsAll) {
         List<ClusterCalls.Broker> brokers = listBrokers();
         // A broker that hangs is fenced only when its session expires, so each one is asked directly.
-        Map<Integer, Pending<?>> probes = new TreeMap<>();
+        Map<Integer, Pending<Map<Integer, Integer>>> probes = new TreeMap<>();
         brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> probes.put(broker.id(), session
-                .start("reach broker " + broker.id(), ClusterCalls.brokers(new AdminCall.BrokerAt(broker.address())),
-                        maxWait)));
+                .start("reach broker " + broker.id(),
+                        ClusterCalls.announcedLevels(new AdminCall.BrokerAt(broker.address())), maxWait)));
         Map<Integer, Pending<BrokerDetails>> details = new TreeMap<>();
         brokers.stream().filter(broker -> !broker.isFenced()).forEach(broker -> details.put(broker.id(), session
                 .start("describe the log directories of broker " + broker.id(),
@@ -80,6 +88,7 @@ final class ClusterStatus {
         List<MetadataResponsePartition> partitions =
                 metadata.topics().stream().flatMap(topic -> topic.partitions().stream()).toList();
 
+        probes.forEach((id, probe) -> noteSoftware(id, probe, sizeOf(details.get(id)) != null));
         report.table("BROKERS", brokers(brokers, probes, details, partitions));
         report.table("REJECTED LOGINS", rejectedLogins(details));
         addShortages(details);
@@ -94,6 +103,14 @@ final class ClusterStatus {
                 .field("TOPICS", metadata.topics().size()).field("PARTITIONS", partitions.size());
     }
 
+    /** A broker's own response counts more than its registration, which an earlier release shares with Kafka. */
+    private void noteSoftware(int broker, Pending<Map<Integer, Integer>> levels, boolean hasDetails) {
+        if (levels.error() == ErrorCode.NONE) {
+            levels.get().forEach((id, level) -> software.putIfAbsent(id, level > 0 ? SEEDLOG : KAFKA));
+            software.put(broker, !levels.get().isEmpty() ? SEEDLOG : hasDetails ? "earlier " + SEEDLOG : KAFKA);
+        }
+    }
+
     /** The first broker may hang. Its connection is then closed, so that a second call reaches another one. */
     private List<ClusterCalls.Broker> listBrokers() {
         AdminCall<List<ClusterCalls.Broker>> call = ClusterCalls.brokers(SimpleCall.ANY);
@@ -102,9 +119,9 @@ final class ClusterStatus {
                 : session.start("list the brokers", call, maxWait).get();
     }
 
-    private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<?>> probes,
+    private Table brokers(List<ClusterCalls.Broker> brokers, Map<Integer, Pending<Map<Integer, Integer>>> probes,
             Map<Integer, Pending<BrokerDetails>> details, List<MetadataResponsePartition> partitions) {
-        Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "SET ASIDE");
+        Table table = new Table("ID", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "SET ASIDE", "SOFTWARE");
         for (ClusterCalls.Broker broker : brokers) {
             Pending<?> probe = probes.get(broker.id());
             String state = probe == null ? "fenced" : probe.error() == ErrorCode.NONE ? UP : UNREACHABLE;
@@ -114,7 +131,7 @@ final class ClusterStatus {
             table.add(broker.id(), broker.address(), broker.rack(), state,
                     partitions.stream().filter(partition -> partition.leaderId() == broker.id()).count(),
                     partitions.stream().filter(partition -> partition.replicaNodes().containsInt(broker.id())).count(),
-                    sizeOf(details.get(broker.id())));
+                    sizeOf(details.get(broker.id())), software.get(broker.id()));
         }
         return table;
     }
@@ -156,7 +173,7 @@ final class ClusterStatus {
 
     /** Adds the voters, and returns the value that names their leader. */
     private @Nullable Object addQuorum(Pending<QuorumCalls.Quorum> described) {
-        Table table = new Table("ID", "ADDRESS", "STATE", "END OFFSET", "LAG");
+        Table table = new Table("ID", "ADDRESS", "STATE", "END OFFSET", "LAG", "SOFTWARE");
         report.table("QUORUM", table);
         if (described.error() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
             return new Cell("unknown (the user may not describe the cluster)", null);
@@ -179,7 +196,8 @@ final class ClusterStatus {
             }
             boolean hasFetched = voter.logEndOffset() >= 0;
             table.add(voter.id(), voter.address(), state, hasFetched ? voter.logEndOffset() : null,
-                    hasFetched ? Math.max(0, quorum.highWatermark() - voter.logEndOffset()) : null);
+                    hasFetched ? Math.max(0, quorum.highWatermark() - voter.logEndOffset()) : null,
+                    software.get(voter.id()));
         }
         return new Cell(quorum.leaderId() + " (epoch " + quorum.leaderEpoch() + ")", quorum.leaderId());
     }

@@ -18,11 +18,7 @@ public abstract class ClientCommand extends TerminalCommand {
     @Override
     protected final void run() {
         validate();
-        try (ClientSession session = new ClientSession(connection.resolve(terminal().environment()), interruption(),
-                new WaitNotices(terminal().maxSilentWait(), this::warn))) {
-            session.connect();
-            run(session);
-        }
+        withSession(connection, this::run);
     }
 
     /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say where the cluster is and how to log in. */
-final class ConnectionOptions {
+public final class ConnectionOptions {
 
     private static final String SERVERS_VARIABLE = "SEEDLOG_BOOTSTRAP_SERVER";
     private static final String FILE_VARIABLE = "SEEDLOG_COMMAND_CONFIG";
@@ -43,6 +43,15 @@ final class ConnectionOptions {
             converter = Times.DurationConverter.class, description = "The time limit of a request with its retries."
                     + " Default: 30s. If it is set, the command also waits that long for a broker to start.")
     private @Nullable Duration timeout;
+
+    /** No options yet. */
+    public ConnectionOptions() {
+    }
+
+    /** Whether the command line names a cluster or its client's properties. */
+    public boolean isGiven() {
+        return servers != null || file != null || !overrides.isEmpty();
+    }
 
     /**
      * Combines the options, the client's properties and the environment.

@@ -5,6 +5,7 @@ import dev.seedlog.cli.ExitStatus;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
@@ -72,6 +73,15 @@ public abstract class TerminalCommand implements Callable<Integer> {
      * @throws CommandFailure if it fails
      */
     protected abstract void run();
+
+    /** Connects to a cluster for some work. */
+    protected final void withSession(ConnectionOptions connection, Consumer<ClientSession> work) {
+        try (ClientSession session = new ClientSession(connection.resolve(terminal.environment()), interruption,
+                new WaitNotices(terminal.maxSilentWait(), this::warn))) {
+            session.connect();
+            work.accept(session);
+        }
+    }
 
     /** Completes after Ctrl-C or SIGTERM. */
     protected final CompletableFuture<Void> interruption() {

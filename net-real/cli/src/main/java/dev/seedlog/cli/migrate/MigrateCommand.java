@@ -4,7 +4,8 @@ import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The commands around a move from Apache Kafka. */
-@Command(name = "migrate", description = "Finishes a move from Apache Kafka.", subcommands = {MigrateFinish.class})
+@Command(name = "migrate", description = "Checks and finishes a move from Apache Kafka.",
+        subcommands = {MigrateCheck.class, MigrateFinish.class})
 public final class MigrateCommand extends CommandGroup {
 
     MigrateCommand() {

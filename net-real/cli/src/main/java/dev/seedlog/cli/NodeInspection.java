@@ -1,0 +1,75 @@
+package dev.seedlog.cli;
+
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigEntry;
+import dev.seedlog.base.config.NodeConfig;
+import dev.seedlog.node.MoveCheck;
+import dev.seedlog.node.MoveFindings;
+import dev.seedlog.node.MoveFindings.Kind;
+import dev.seedlog.node.ToolShard;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.RecordReader;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the configuration of a node as a start does, but collects all problems. Then it checks the directories. */
+public final class NodeInspection {
+
+    private final MoveFindings findings;
+    private @Nullable NodeConfig node;
+    private boolean hasMetadata;
+
+    /** Reads the configuration, and adds the problems that Seedlog has with it to {@code ofSettings}. */
+    public NodeInspection(NodeOptions options, Map<String, String> environment, MoveFindings findings,
+            MoveFindings ofSettings) {
+        this.findings = findings;
+        findings.attempt(Kind.OBSTACLE, () -> node = read(options.sources(environment), ofSettings));
+    }
+
+    private static NodeConfig read(ConfigSources sources, MoveFindings findings) {
+        Map<String, ConfigEntry> entries = new LinkedHashMap<>();
+        sources.entries().forEach(entry -> entries.put(entry.name(), entry));
+        entries.values().removeIf(entry -> !findings.attempt(Kind.OBSTACLE, () -> Config.of(List.of(entry))));
+        NodeConfig node = NodeConfig.withoutLogins(Config.of(List.copyOf(entries.values())),
+                check -> findings.attempt(Kind.OBSTACLE, check));
+        findings.attempt(Kind.OBSTACLE, () -> AllowedUrls.check(node.withLogins(new SystemJaasFile())));
+        sources.warnings().forEach(text -> findings.add(Kind.CHANGE, text));
+        node.warnings().forEach(text -> findings.add(Kind.CHANGE, text));
+        return node;
+    }
+
+    /** The id of the node; null if its configuration cannot be read. */
+    public @Nullable Integer nodeId() {
+        return node == null ? null : node.nodeId();
+    }
+
+    /**
+     * Checks the directories.
+     *
+     * @param withoutMetadata the weight of the finding that they have no metadata
+     * @throws IOException if the check itself fails
+     */
+    public void run(MoveCheck check, Kind withoutMetadata) throws IOException {
+        NodeConfig config = node;
+        if (config == null) {
+            findings.add(Kind.NOT_CHECKED, "The directories, until the configuration can be read");
+            return;
+        }
+        OfflineTool.run("check", config, (env, control) -> new ToolShard(() -> {
+            Codecs codecs = new Codecs(CodecInstances.fastest());
+            findings.attempt(Kind.OBSTACLE, () -> hasMetadata =
+                    !check.checkNode(env, new RecordReader(codecs), config).features().finalized().isEmpty());
+            codecs.close();
+            control.stopped();
+        }));
+        if (!hasMetadata) {
+            findings.add(withoutMetadata, "The directory " + config.metadataLogDir() + " has no readable metadata."
+                    + " Run this command on the node's machine, as its user and with its --config. For a new node,"
+                    + " name the cluster with -b");
+        }
+    }
+}

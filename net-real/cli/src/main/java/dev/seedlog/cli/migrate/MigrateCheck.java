@@ -1,0 +1,104 @@
+package dev.seedlog.cli.migrate;
+
+import dev.seedlog.cli.NodeInspection;
+import dev.seedlog.cli.NodeOptions;
+import dev.seedlog.cli.client.Cell;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.ConnectionOptions;
+import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.TerminalCommand;
+import dev.seedlog.cli.help.Examples;
+import dev.seedlog.node.MoveCheck;
+import dev.seedlog.node.MoveFindings;
+import dev.seedlog.node.MoveFindings.Kind;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists the findings of a {@link MoveCheck}. */
+@Command(name = "check", description = {"Lists what would stop or change a move from Kafka, or back to it.",
+    "It reads a node's configuration and directories as a start does, and changes nothing; the node may be running."
+            + " Only with -b or --command-config does it ask a cluster, which must be healthy."},
+        footer = {"", "Exit status: 0 nothing stops the move, 1 something does, 2 usage, 3 no response from the"
+                + " cluster, 5 rejected or failed, 130 interrupted."})
+@Examples({"seedlog migrate check -b kafka1:9092", "seedlog migrate check --config server.properties --heap 6g",
+    "seedlog migrate check --config server.properties --back"})
+final class MigrateCheck extends TerminalCommand {
+
+    private static final Pattern HEAP = Pattern.compile("([1-9]\\d{0,5})([mg])", Pattern.CASE_INSENSITIVE);
+    private static final long MIB = 1024 * 1024;
+    private static final long GIB = 1024 * MIB;
+
+    @Mixin
+    private NodeOptions node = new NodeOptions();
+
+    @Option(names = "--heap", paramLabel = "SIZE", description = "The heap that Seedlog will have, such as 512m or 6g."
+            + " Default: that of this command.")
+    private @Nullable String heap;
+
+    @Option(names = "--back", description = "Checks whether Kafka can safely take the node again.")
+    private boolean back;
+
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    private final MoveFindings findings = new MoveFindings();
+
+    @Override
+    protected void run() {
+        MoveCheck check = back ? MoveCheck.toKafka(findings) : MoveCheck.toSeedlog(findings, heapBytes());
+        Report report = new Report().field("MOVE TO", back ? "Kafka" : "Seedlog");
+        if (node.isGiven() || !connection.isGiven()) {
+            checkNode(check, report);
+        } else {
+            findings.add(Kind.NOT_CHECKED, "The settings and files of the nodes. Run this on each, with --config");
+        }
+        if (connection.isGiven()) {
+            withSession(connection, session -> new ClusterInspection(session, findings).run(check));
+        } else {
+            findings.add(Kind.NOT_CHECKED, "The health of the cluster. Add -b while it runs");
+        }
+        int obstacles = findings.of(Kind.OBSTACLE).size();
+        print(report.field("RESULT", obstacles == 0 ? "ready" : "blocked").sentences("OBSTACLES", list(Kind.OBSTACLE))
+                .sentences("CHANGES", list(Kind.CHANGE)).sentences("NOT CHECKED", list(Kind.NOT_CHECKED)));
+        if (obstacles > 0) {
+            throw new CommandFailure(CommandFailure.Kind.UNHEALTHY,
+                    obstacles + (obstacles == 1 ? " obstacle stops" : " obstacles stop") + " the move");
+        }
+    }
+
+    private void checkNode(MoveCheck check, Report report) {
+        // Settings that only Seedlog rejects or ignores do not matter to Kafka.
+        NodeInspection inspection =
+                new NodeInspection(node, terminal().environment(), findings, back ? new MoveFindings() : findings);
+        try {
+            inspection.run(check, connection.isGiven() ? Kind.NOT_CHECKED : Kind.OBSTACLE);
+        } catch (IOException e) {
+            throw CommandFailure.failed("cannot check the directories: " + e.getMessage());
+        }
+        report.field("NODE", inspection.nodeId());
+        if (!back) {
+            report.field("HEAP", Cell.ofBytes(heapBytes()));
+        }
+    }
+
+    private List<String> list(Kind kind) {
+        return findings.of(kind).stream().map(text -> isJson() ? text : "- " + text).toList();
+    }
+
+    private long heapBytes() {
+        if (heap == null) {
+            return Runtime.getRuntime().maxMemory();
+        }
+        Matcher size = HEAP.matcher(heap);
+        if (!size.matches()) {
+            throw CommandFailure.usage("--heap '" + heap + "' is no size such as 512m or 6g");
+        }
+        return Long.parseLong(size.group(1)) * (size.group(2).equalsIgnoreCase("g") ? GIB : MIB);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.seedlog.specs.commands;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code seedlog migrate} against a running node. */
+class MigrateCommandTest {
+
+    @AutoClose
+    private final RealCluster cluster = ClusterDriver.real().start();
+    private Path data;
+    private Path file;
+
+    @BeforeEach
+    void describeTheNode(@TempDir Path folder) throws IOException {
+        cluster.createTopic("orders", 3, 1);
+        data = cluster.node(1).directory();
+        file = Files.write(folder.resolve("server.properties"), List.of("node.id=1", "log.dirs=" + data,
+                "process.roles=broker,controller", "listeners=PLAINTEXT://localhost:1,CONTROLLER://localhost:2",
+                "controller.listener.names=CONTROLLER", "controller.quorum.bootstrap.servers=localhost:2"));
+    }
+
+    private CommandRun check(String options) {
+        return CommandRun.of(cluster, "migrate check --config " + file + " " + options);
+    }
+
+    private static void assertHas(String output, String... texts) {
+        Stream.of(texts).forEach(text -> assertTrue(output.contains(text), () -> text + " is not in\n" + output));
+    }
+
+    @Test
+    void allProblemsOfTheSettingsAreListedAtOnce() {
+        assertHas(check("-o authorizer.class.name=a.B -o create.topic.policy.class.name=c.D -o num.partitions=none"
+                + " -o listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT -o no.such.key=1"
+                + " -o node.id=2").fails(ExitStatus.VIOLATION, "5 obstacles stop the move").out(),
+                "'a.B'", "'c.D'", "'none'", "Kerberos", "belongs to node 1", "is ignored: no.such.key");
+    }
+
+    @Test
+    void stateBeyondTheBudgetsOfAHeapIsAChange() {
+        cluster.createTopic("wide", 30, 1);
+        assertHas(check("--heap 1m").succeeds(), "broker-replicas is exceeded: 33 of 24");
+        assertHas(check("--heap 1g --json -b " + cluster.bootstrapServers()).succeeds(),
+                "\"result\":\"ready\",\"obstacles\":[],\"changes\":[]");
+        check("--heap much").fails(ExitStatus.USAGE, "is no size");
+    }
+
+    @Test
+    void aMissingDirectoryIsNotReadyAndIsNotCreated() {
+        Path missing = file.resolveSibling("missing");
+        assertHas(check("--dir " + missing).fails(ExitStatus.VIOLATION, "the move").out(), "has no readable metadata");
+        assertTrue(Files.notExists(missing));
+    }
+
+    @Test
+    void repairsAndForeignDirectoriesStopTheWayBack() throws IOException {
+        cluster.node(1).stop();
+        Files.createFile(data.resolve("orders-1/.seedlog_incomplete"));
+        Files.createFile(data.resolve("__cluster_metadata-0/.seedlog_repair"));
+        Files.createDirectory(data.resolve("lost+found"));
+        Files.createDirectory(data.resolve("t-0.no-replica-" + "0".repeat(32) + "-stray"));
+        Files.createDirectory(data.resolve(LogFileNames.strayDirectory(new TopicPartition("x.".repeat(124), 0),
+                "moved", Uuid.ZERO)));
+        assertHas(check("--back").fails(ExitStatus.VIOLATION, "4 obstacles").out(), "lack records: orders-1.",
+                "is being fetched again", "lost+found", "Kafka would load the set-aside log");
+    }
+
+    @Test
+    void finishAllowsTheFirstTieredTopicAndClosesTheWayBack(@TempDir Path store) {
+        cluster.node(1).config("seedlog.remote.storage.url", store.toString()).restart().awaitServing();
+        String create = "topic create tiered -c remote.storage.enable=true";
+        CommandRun.of(cluster, "migrate finish").fails(ExitStatus.OK, "nothing was changed");
+        CommandRun.of(cluster, create).fails(ExitStatus.FAILURE, "seedlog migrate finish");
+        check("--back").succeeds();
+
+        CommandRun.of(cluster, "migrate finish --execute").succeeds();
+        CommandRun.of(cluster, create).succeeds();
+        assertHas(check("--back").fails(ExitStatus.VIOLATION, "1 obstacle").out(), "has finalized seedlog.version");
+        cluster.node(1).stop();
+    }
+}
