@@ -35,20 +35,22 @@ public final class AlterPartitionHandler {
     /** The request as nodes send it to the active controller. */
     public static final ControllerCall<AlterPartitionRequest, AlterPartitionResponse> CALL =
             new SimpleControllerCall<>(Api.ALTER_PARTITION, AlterPartitionRequest::read, AlterPartitionResponse::read,
-                    (call, request) -> new AlterPartitionHandler(call.controller().image(), call.controller().schema())
-                            .decide(request),
+                    (call, request) -> new AlterPartitionHandler(call.controller().image(), call.controller().schema(),
+                            call.controller().supported().hasExtensions()).decide(request),
                     rejection -> AlterPartitionResponse.ofError(rejection.error()),
                     AlterPartitionResponse::errorCode);
 
     private static final long ANY_EPOCH = -1;
 
+    private final boolean acceptsResignations;
     private final MetadataImage image;
     private final LeadershipChanges changes;
     private final List<MetadataRecord> records = new ArrayList<>();
     /** Whether a leader proposed its current ISR, to confirm that it still is the leader. */
     private boolean wantsProof;
 
-    AlterPartitionHandler(MetadataImage image, ConfigSchema schema) {
+    AlterPartitionHandler(MetadataImage image, ConfigSchema schema, boolean acceptsResignations) {
+        this.acceptsResignations = acceptsResignations;
         this.image = image;
         this.changes = new LeadershipChanges(image, schema);
     }
@@ -145,13 +147,14 @@ public final class AlterPartitionHandler {
         if (asked.leaderEpoch() < partition.leaderEpoch()) {
             return ErrorCode.FENCED_LEADER_EPOCH;
         }
-        if (members.isEmpty() ? !partition.replicas().containsInt(broker) : broker != partition.leader()) {
+        boolean resigns = members.isEmpty() && acceptsResignations;
+        if (resigns ? !partition.replicas().containsInt(broker) : broker != partition.leader()) {
             return ErrorCode.INVALID_REQUEST;
         }
         if (asked.partitionEpoch() < partition.partitionEpoch()) {
             return ErrorCode.INVALID_UPDATE_VERSION;
         }
-        if (!members.isEmpty() && !isIsrOf(partition, members)) {
+        if (!resigns && !isIsrOf(partition, members)) {
             return ErrorCode.INVALID_REQUEST;
         }
         LeaderRecoveryState recovery = LeaderRecoveryState.ofCode(asked.leaderRecoveryState());

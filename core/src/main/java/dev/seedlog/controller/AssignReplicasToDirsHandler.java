@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.EpochJumps;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -39,8 +40,7 @@ public final class AssignReplicasToDirsHandler {
     public static final ControllerCall<AssignReplicasToDirsRequest, AssignReplicasToDirsResponse> CALL =
             new SimpleControllerCall<>(Api.ASSIGN_REPLICAS_TO_DIRS, AssignReplicasToDirsRequest::read,
                     AssignReplicasToDirsResponse::read,
-                    (call, request) -> new AssignReplicasToDirsHandler(call.controller().image(),
-                            call.controller().schema(), call.controller().sessions(), call.at().nowNanos())
+                    (call, request) -> new AssignReplicasToDirsHandler(call.controller(), call.at().nowNanos())
                             .decide(request),
                     rejection -> AssignReplicasToDirsResponse.ofError(rejection.error()),
                     AssignReplicasToDirsResponse::errorCode);
@@ -51,14 +51,17 @@ public final class AssignReplicasToDirsHandler {
     private final MetadataImage image;
     private final BrokerSessions sessions;
     private final long nowNanos;
+    /** Kafka's controller takes {@link DirectoryIds#INCOMPLETE} for any offline directory. */
+    private final boolean knowsIncomplete;
     private final LeadershipChanges changes;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    AssignReplicasToDirsHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions, long nowNanos) {
+    AssignReplicasToDirsHandler(ControllerState controller, long nowNanos) {
         this.nowNanos = nowNanos;
-        this.image = image;
-        this.sessions = sessions;
-        this.changes = new LeadershipChanges(image, schema);
+        this.image = controller.image();
+        this.sessions = controller.sessions();
+        this.knowsIncomplete = controller.supported().hasExtensions();
+        this.changes = new LeadershipChanges(image, controller.schema());
     }
 
     Decision<MetadataRecord, AssignReplicasToDirsResponse> decide(AssignReplicasToDirsRequest request) {
@@ -133,9 +136,10 @@ public final class AssignReplicasToDirsHandler {
         MetadataRecord record = null;
         if (logEnd != null) {
             record = recover(topic, partitionId, broker, ReplicaLogEnd.from(logEnd));
-        } else if (partition.hasLeader() || !partition.isIncomplete(broker)) {
+        } else if (partition.hasLeader() || !partition.isIncomplete(broker) || !knowsIncomplete) {
             // Without a leader, the replica must stay incomplete: it may still be the last known leader.
-            record = changes.inDirectory(topic, partitionId, broker, directory);
+            record = changes.inDirectory(topic, partitionId, broker, directory,
+                    knowsIncomplete && directory.equals(DirectoryIds.INCOMPLETE));
         }
         if (record != null) {
             records.add(record);

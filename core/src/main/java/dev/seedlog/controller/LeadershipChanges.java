@@ -77,7 +77,7 @@ final class LeadershipChanges {
         for (TopicImage topic : image.topics().byId().values()) {
             topic.partitions().forEach((number, partition) -> {
                 if (isRestored.test(partition)) {
-                    add(records, inDirectory(topic, number, broker, DirectoryIds.INCOMPLETE));
+                    add(records, inDirectory(topic, number, broker, DirectoryIds.INCOMPLETE, true));
                 }
             });
         }
@@ -205,7 +205,8 @@ final class LeadershipChanges {
      * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR. An incomplete
      * replica leaves the ELR too.
      */
-    @Nullable MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory) {
+    @Nullable MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory,
+            boolean isIncomplete) {
         PartitionImage partition = requireNonNull(topic.partition(partitionId));
         boolean online = requireNonNull(image.cluster().broker(broker)).hasOnlineDirectory(directory);
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
@@ -213,7 +214,7 @@ final class LeadershipChanges {
                 id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()));
         changer.election(election(topic, partition)).directory(broker, directory)
                 .isr(online ? partition.isr() : without(partition.isr(), broker));
-        return changer.uncleanShutdown(directory.equals(DirectoryIds.INCOMPLETE) ? List.of(broker) : List.of())
+        return changer.uncleanShutdown(isIncomplete ? List.of(broker) : List.of())
                 .change(topic.id(), partitionId);
     }
 

@@ -9,4 +9,9 @@ public interface Faults {
 
     /** Whether to take the rare path {@code id} now. */
     boolean at(String id);
+
+    /** Whether this process speaks the protocol of an old Kafka. The result never changes. */
+    default boolean imitatesKafka() {
+        return false;
+    }
 }

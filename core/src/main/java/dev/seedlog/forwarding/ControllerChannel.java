@@ -22,6 +22,7 @@ import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.frame.ChannelListener;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.frame.FrameBuffers;
 import dev.seedlog.wire.frame.PeerChannel;
 import dev.seedlog.wire.frame.PeerConnector;
@@ -361,7 +362,8 @@ public final class ControllerChannel implements ControllerGateway {
             asked.put(number, this);
             sentNanos = env.clock().nanoTime();
             long leftNanos = Math.max(0, deadlineNanos - env.clock().nanoTime());
-            controller.submit(requireCall(), version, requireRequest(), leftNanos / NANOS_PER_MS, this);
+            Q received = Dialect.of(env).filter(requireRequest(), version, requireCall().requests()::read);
+            controller.submit(requireCall(), version, received, leftNanos / NANOS_PER_MS, this);
         }
 
         /**

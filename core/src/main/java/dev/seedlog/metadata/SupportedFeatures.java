@@ -1,5 +1,6 @@
 package dev.seedlog.metadata;
 
+import dev.seedlog.wire.frame.Dialect;
 import org.pcollections.TreePMap;
 
 /**
@@ -36,6 +37,16 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
             .with(SEEDLOG, 0, 1)
             .with(TRANSACTION, 0, 2)
             .with(ELIGIBLE_LEADER_REPLICAS, 0, 1);
+
+    /** The features that a node announces. */
+    public static SupportedFeatures of(Dialect dialect) {
+        return dialect == Dialect.SEEDLOG ? CURRENT : new SupportedFeatures(CURRENT.ranges.minus(SEEDLOG));
+    }
+
+    /** Whether a node with these features has Seedlog's extensions. */
+    public boolean hasExtensions() {
+        return ranges.containsKey(SEEDLOG);
+    }
 
     /** No features. */
     public static SupportedFeatures none() {

@@ -20,6 +20,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.message.BrokerRegistrationResponse;
@@ -264,7 +265,8 @@ public final class BrokerLifecycle {
         awaiting = true;
         urgent = false;
         if (state == State.REGISTERING || state == State.RUNNING && directoriesUnknown || isReplacedByDeadProcess()) {
-            controller.submit(BrokerRegistrationHandler.CALL, registration.get().request(incarnationId),
+            controller.submit(BrokerRegistrationHandler.CALL,
+                    registration.get().request(incarnationId, Dialect.of(env)),
                     timing.sessionTimeoutMs() / 2, new Receiver<BrokerRegistrationResponse>() {
                         @Override
                         void take(BrokerRegistrationResponse response) {

@@ -18,6 +18,7 @@ import dev.seedlog.wire.UnknownTaggedField;
 import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.extension.IntactSinceField;
 import dev.seedlog.wire.extension.ReplicaLimitField;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,9 +180,9 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     /** The request of a process. */
-    public BrokerRegistrationRequest request(Uuid incarnationId) {
+    public BrokerRegistrationRequest request(Uuid incarnationId, Dialect dialect) {
         List<BrokerRegistrationRequest.Feature> features = new ArrayList<>();
-        SupportedFeatures.CURRENT.ranges().forEach((name, range) -> features.add(
+        SupportedFeatures.of(dialect).ranges().forEach((name, range) -> features.add(
                 BrokerRegistrationRequest.Feature.builder().name(name).minSupportedVersion(range.min())
                         .maxSupportedVersion(range.max()).build()));
         List<UnknownTaggedField> fields = Extension.fields(

@@ -3,6 +3,7 @@ package dev.seedlog.node;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.RequestFailures;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumHandlers;
@@ -19,12 +20,18 @@ import dev.seedlog.server.security.StandardAuthorizer;
 import dev.seedlog.server.service.ApiVersionsHandler;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.service.SaslHandlers;
+import dev.seedlog.wire.frame.Dialect;
 import java.util.function.Function;
 
 /** The APIs on controller listeners: those of the quorum, and those that the controller decides. */
 final class ControllerApis {
 
     private ControllerApis() {
+    }
+
+    /** The table of the listeners, which open before {@link #register}. */
+    static ApiTable emptyTable(ShardEnv env) {
+        return new ApiTable(Dialect.of(env));
     }
 
     /**
@@ -41,7 +48,7 @@ final class ControllerApis {
                 quorum::image, RequestStage.NONE, RequestStage.NONE);
         ApiTable ofBrokers = new ApiTable();
         admin.apply(controller).register(ofBrokers);
-        ApiTable forwarded = new ApiTable();
+        ApiTable forwarded = new ApiTable(apis.dialect());
         forwarded.addAll(ofBrokers.definitions(), ofBrokers, stages);
         ApiTable here = new ApiTable();
         admin.apply(new LoginChangeGate(controller, null)).register(here);

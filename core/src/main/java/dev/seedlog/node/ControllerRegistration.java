@@ -14,6 +14,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.raft.Endpoints;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ControllerRegistrationRequest;
 import dev.seedlog.wire.message.ControllerRegistrationResponse;
 import java.util.ArrayList;
@@ -52,12 +53,17 @@ public final class ControllerRegistration {
                     .securityProtocol(config.protocolOf(endpoint.listener()).id()).build());
         }
         List<ControllerRegistrationRequest.Feature> features = new ArrayList<>();
-        SupportedFeatures.CURRENT.ranges().forEach((name, range) -> features.add(
+        featuresOf(env).ranges().forEach((name, range) -> features.add(
                 ControllerRegistrationRequest.Feature.builder().name(name).minSupportedVersion(range.min())
                         .maxSupportedVersion(range.max()).build()));
         this.request = ControllerRegistrationRequest.builder().controllerId(config.nodeId())
                 .incarnationId(new Uuid(random.nextLong(), random.nextLong())).listeners(listeners)
                 .features(features).build();
+    }
+
+    /** The features that the controller of a node supports. */
+    static SupportedFeatures featuresOf(ShardEnv env) {
+        return SupportedFeatures.of(Dialect.of(env));
     }
 
     /** Applies committed metadata. */

@@ -21,7 +21,6 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
-import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.quorum.ControllerHost;
 import dev.seedlog.quorum.MetadataQuorum;
@@ -61,7 +60,7 @@ final class ControllerRole {
     private final String clusterId;
     private final NodeListeners listeners;
     private final LogLevels logLevels;
-    private final ApiTable apis = new ApiTable();
+    private final ApiTable apis;
     private final RequestFailures failures;
     private final MemoryBudget memory;
     private final TurnBudget turns;
@@ -95,6 +94,7 @@ final class ControllerRole {
         this.memory = MemoryBudgets.ofController(env, config);
         this.turns = new TurnBudget(config.config().getLong(BrokerConfigKeys.SEEDLOG_TURN_MAX_WORK), env.timers(),
                 env.faults(), env.probes());
+        this.apis = ControllerApis.emptyTable(env);
         this.connections = new ConnectionManager(env, limits, memory, new RequestPipeline(apis, failures), counts,
                 SaslListeners.of(config, env, () -> committed), CertificatePrincipals.of(config));
         connections.hold();
@@ -113,7 +113,7 @@ final class ControllerRole {
         NodeLimits limits = NodeLimits.of(env, config);
         Controller made = new Controller(ControllerSettings.of(clusterId, config.config()),
                 new BrokerConfigSchema(config), env.random().fork("controller"), firstRecords,
-                SupportedFeatures.CURRENT,
+                ControllerRegistration.featuresOf(env),
                 new MetadataBudget(limits.metadataBytes(), limits.replicasOfUnknownBrokers(), env.clock()));
         made.saveMutationsFor(Nanos.ofSeconds(config.config().getInt(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_NUM)
                 * config.config().getLong(BrokerConfigKeys.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS)));

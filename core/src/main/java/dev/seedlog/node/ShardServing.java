@@ -35,6 +35,7 @@ import dev.seedlog.server.shard.ShardRequests;
 import dev.seedlog.server.shard.ShardWork;
 import dev.seedlog.server.telemetry.TelemetryService;
 import dev.seedlog.server.txn.TransactionService;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.frame.PeerVersions;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ final class ShardServing {
     private final ApiVersionsHandler apiVersions;
     private final List<BrokerService> services = new ArrayList<>();
     private final ApiTable localApis = new ApiTable();
-    private final ApiTable forClients = new ApiTable();
+    private final ApiTable forClients;
     private @Nullable ConnectionManager clients;
     private @Nullable ShardRequests requests;
     private @Nullable ShardWork work;
@@ -59,6 +60,7 @@ final class ShardServing {
     /** Creates the services that every shard has. */
     ShardServing(ShardEnv env, NodeConfig config, DataPlane data, MetadataView metadata, FeatureFacts features,
             ShardMailbox mailbox) {
+        forClients = new ApiTable(Dialect.of(env));
         shard = new ServiceHost(env, config, data, metadata, mailbox);
         logins = data.logins().listeners();
         GroupService groups = new GroupService(shard,

@@ -22,7 +22,7 @@ final class LeaderState implements RoleState {
     private static final long OBSERVER_SESSION_NANOS = 300_000_000_000L;
 
     /** A fetch that waits for new records or a new high watermark. */
-    record ParkedFetch(long requestId, RaftRequest.Fetch request, long deadline) {
+    record ParkedFetch(long requestId, RaftRequest.Fetch request, long knownHighWatermark, long deadline) {
     }
 
     /** A request that waits until a voter set in the log is committed. */

@@ -75,11 +75,13 @@ final class Leading {
             respond(requestId, ErrorCode.NOT_LEADER_OR_FOLLOWER, OffsetAndEpoch.NONE, SnapshotId.NONE);
             return;
         }
-        if (hasNews(leader, request) || request.maxWaitMs() == 0
+        if (hasNews(leader, request, request.highWatermark()) || request.maxWaitMs() == 0
                 || leader.parked.size() >= LeaderState.MAX_PARKED_FETCHES) {
             serve(requestId, request);
         } else {
-            leader.parked.put(requestId, new LeaderState.ParkedFetch(requestId, request,
+            // Before version 18, a fetch has no high watermark. As in Kafka, the next advance ends its wait.
+            long known = request.highWatermark() == Long.MAX_VALUE ? leader.highWatermark : request.highWatermark();
+            leader.parked.put(requestId, new LeaderState.ParkedFetch(requestId, request, known,
                     state.now + request.maxWaitMs() * NANOS_PER_MS));
         }
     }
@@ -129,9 +131,9 @@ final class Leading {
         }
     }
 
-    private boolean hasNews(LeaderState leader, RaftRequest.Fetch request) {
+    private boolean hasNews(LeaderState leader, RaftRequest.Fetch request, long knownHighWatermark) {
         // A replica that sends its high watermark gets a response when the leader's advances (KIP-1166).
-        return state.log.endOffset() > request.fetchOffset() || leader.highWatermark > request.highWatermark();
+        return state.log.endOffset() > request.fetchOffset() || leader.highWatermark > knownHighWatermark;
     }
 
     private void serve(long requestId, RaftRequest.Fetch request) {
@@ -227,7 +229,7 @@ final class Leading {
         long next = RaftOutput.NO_DEADLINE;
         List<LeaderState.ParkedFetch> woken = new ArrayList<>();
         for (LeaderState.ParkedFetch fetch : leader.parked.values()) {
-            if (hasNews(leader, fetch.request()) || state.isDue(fetch.deadline())) {
+            if (hasNews(leader, fetch.request(), fetch.knownHighWatermark()) || state.isDue(fetch.deadline())) {
                 woken.add(fetch);
             } else {
                 next = Math.min(next, fetch.deadline());

@@ -31,6 +31,7 @@ public final class Replica {
     private PartitionImage metadata;
     private @Nullable PartitionImage awaitingLead;
     private boolean repairFailed;
+    private boolean resignationRejected;
     private Uuid assignedDirectory = DirectoryIds.UNASSIGNED;
 
     Replica(Uuid topicId, String topic, int partition, boolean olderThanProcess) {
@@ -119,6 +120,16 @@ public final class Replica {
     boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
         return !requireLog().damage().isEmpty() && metadata.isr().containsInt(brokerId)
                 && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id) && mayRepairThis(id));
+    }
+
+    /** Whether an elected replica leaves the leadership to another one. Kafka's controller would never elect that. */
+    boolean awaitsResignation(int brokerId, BrokerRegistrations brokers) {
+        return !resignationRejected && shouldResign(brokerId, brokers);
+    }
+
+    /** Records whether the controller has rejected the last resignation, because it knows none. */
+    void setResignationRejected(boolean rejected) {
+        resignationRejected = rejected;
     }
 
     /** A follower with damage of its own is tried once. Otherwise damaged replicas would resign in turn for ever. */

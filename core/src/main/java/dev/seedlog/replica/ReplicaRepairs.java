@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>Invariant: a replica gives up valid records only after the leader has sent them, and the controller has confirmed
  * that the replica is in neither the ISR nor the ELR. Until then it may be elected, and is better than an empty one.
  *
- * <p>Kafka's controller knows no resignation. A damaged leader then keeps leading, and a follower leaves the ISR by its
+ * <p>Kafka's controller knows no resignation. A damaged leader then leads all the same, and a follower leaves the ISR by its
  * lag. In place of the confirmation, a truncated replica counts as {@linkplain IncompleteReplicas incomplete}.
  */
 public final class ReplicaRepairs implements DamageListener {
@@ -147,6 +147,7 @@ public final class ReplicaRepairs implements DamageListener {
             env.probes().report(LOG, new RepairEvent.Repaired(replica.name()));
             repairs.remove(replica);
             replica.setRepairFailed(false);
+            replica.setResignationRejected(false);
             onRepaired.accept(log);
         } else {
             retryIfDeferred(replica, repair);
@@ -219,10 +220,11 @@ public final class ReplicaRepairs implements DamageListener {
                     @Override
                     public void committed(AlterPartitionResponse.PartitionData state) {
                         repair.resigning = false;
+                        replica.setResignationRejected(false);
                         env.probes().report(LOG,
                                 new RepairEvent.Resigned(replica.name(), brokerId, state.leaderId(), state.isr()));
                         if (mayTruncate()) {
-                            truncate(replica);
+                            truncate(replica, () -> {});
                         }
                     }
 
@@ -233,6 +235,7 @@ public final class ReplicaRepairs implements DamageListener {
                             return;
                         }
                         repair.checksUntilResignation = CHECKS_PER_RETRY;
+                        replica.setResignationRejected(true);
                         if (mayTruncate() && !replica.metadata().isr().containsInt(brokerId)) {
                             truncateUnconfirmed(replica);
                         }
@@ -245,15 +248,15 @@ public final class ReplicaRepairs implements DamageListener {
                 }));
     }
 
+    /** The marker comes first. Otherwise a kill could leave a short log that passes for a whole one. */
     private void truncateUnconfirmed(Replica replica) {
-        truncate(replica);
+        truncate(replica, replica.requireLog().damage()::addMissingEnd);
         if (isUsable(replica.requireLog())) {
-            replica.requireLog().damage().addMissingEnd();
             replicas.roles().update(replica);
         }
     }
 
-    private void truncate(Replica replica) {
+    private void truncate(Replica replica, Runnable beforeTruncation) {
         PartitionLog log = replica.requireLog();
         long offset = following.refetchOffset(log);
         RangeRepair first = RangeRepair.ofFirstRange(log);
@@ -263,6 +266,7 @@ public final class ReplicaRepairs implements DamageListener {
         env.probes().report(LOG, new RepairEvent.BeganRefetch(replica.name(), offset, first.range().toString()));
         env.probes().hit("replica.repair.truncated");
         following.unfollow(log);
+        beforeTruncation.run();
         try {
             if (offset > log.logStartOffset()) {
                 log.truncateTo(offset);

@@ -98,7 +98,7 @@ final class ReplicaRoles {
                     replica.requireLog().leaderEpochs().latestEpoch(), partition.leaderEpoch()));
             return;
         }
-        if (!replica.requireLog().isAppendable() || replica.shouldResign(brokerId, context.brokers())
+        if (!replica.requireLog().isAppendable() || replica.awaitsResignation(brokerId, context.brokers())
                 || !listeners.stream().allMatch(listener -> listener.prepareToLead(replica))) {
             // A truncation must be durable before the log gets new records. A damaged log leads only as a last resort.
             replica.awaitLead(partition);

@@ -10,6 +10,7 @@ import dev.seedlog.log.LogWorld;
 import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.wire.extension.IntactSinceField;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,14 +26,15 @@ class BrokerRegistrationTest {
 
     @Test
     void aNewRegistrationReportsTheCurrentDataState() {
-        assertEquals(new IntactSinceField(8), IntactSinceField.in(saying(5).again(saying(8)).request(Uuid.ZERO)));
-        assertNull(IntactSinceField.in(saying(5).again(saying(-1)).request(Uuid.ZERO)));
+        assertEquals(new IntactSinceField(8),
+                IntactSinceField.in(saying(5).again(saying(8)).request(Uuid.ZERO, Dialect.SEEDLOG)));
+        assertNull(IntactSinceField.in(saying(5).again(saying(-1)).request(Uuid.ZERO, Dialect.SEEDLOG)));
     }
 
     /** Kafka's controller would believe the same claim of a broker that starts on a backup. */
     @Test
     void aKilledBrokerClaimsNoCleanShutdownInKafkasField() {
-        assertEquals(-1, saying(5).request(Uuid.ZERO).previousBrokerEpoch());
+        assertEquals(-1, saying(5).request(Uuid.ZERO, Dialect.SEEDLOG).previousBrokerEpoch());
     }
 
     /** Its directories have all data since this registration, which already reported the loss. */

@@ -101,6 +101,23 @@ class RaftKernelTest {
     }
 
     @Test
+    void aCommitEndsTheWaitOfAFetchWithoutAHighWatermark() {
+        TestCluster cluster = cluster(1);
+        cluster.start(1);
+        TestNode leader = cluster.node(1);
+        while (!leader.quorumIo.isEmpty()) {
+            leader.completeQuorumIo(0);
+        }
+        leader.receive(new TestNode.Origin(1, 1, 77), fetch(7, 1, 1, Long.MAX_VALUE, 500), 0);
+        assertEquals(List.of(), replies());
+
+        while (!leader.logIo.isEmpty()) {
+            leader.completeLogIo(0);
+        }
+        assertEquals(1, replies().size());
+    }
+
+    @Test
     void anAbandonedFetchGetsNoResponse() {
         TestNode leader = soleLeader();
         leader.kernel.step(new RaftInput.RequestReceived(1, fetch(5, 1, 1, 1, 500)), 0);

@@ -102,7 +102,7 @@ final class ReadEmitter {
         if (!tagged.isEmpty()) {
             text.line("} else {");
         }
-        text.line("unknown = FixedList.Growing.add(unknown, in.readUnknownTag(tag));");
+        text.line("unknown = in.addUnknownTag(unknown, tag);");
         if (!tagged.isEmpty()) {
             text.line("}");
         }

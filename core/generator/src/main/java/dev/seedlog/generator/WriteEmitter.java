@@ -126,10 +126,10 @@ final class WriteEmitter {
 
     private void emitTagSection(String path) {
         if (tagged.isEmpty()) {
-            text.line("out.writeUnsignedVarint(unknownTaggedFields.size());");
+            text.line("out.writeUnsignedVarint(out.countUnknownTags(unknownTaggedFields));");
             text.line("out.writeUnknownTags(unknownTaggedFields, 0, Integer.MAX_VALUE, " + path + ");");
         } else {
-            text.line("out.writeUnsignedVarint(countTags(version));");
+            text.line("out.writeUnsignedVarint(countTags(out, version));");
             text.line("writeTags(out, version);");
         }
     }
@@ -137,8 +137,8 @@ final class WriteEmitter {
     private void emitTagMethods() {
         String path = quoted(struct.path() + ".tags");
         text.blank();
-        text.line("private int countTags(short version) {");
-        text.line("int count = unknownTaggedFields.size();");
+        text.line("private int countTags(WireWriter out, short version) {");
+        text.line("int count = out.countUnknownTags(unknownTaggedFields);");
         tagged.forEach(field -> text.line("count += " + isWritten(field) + " ? 1 : 0;"));
         text.line("return count;");
         text.line("}");

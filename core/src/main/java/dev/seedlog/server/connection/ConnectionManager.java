@@ -25,6 +25,7 @@ import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.frame.FrameBuffers;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +62,7 @@ public final class ConnectionManager {
     private final ConnectionAdmission admission;
     private final SaslListeners sasl;
     private final CertificatePrincipals certificates;
-    private final ResponseSender sender = new ResponseSender();
+    private final ResponseSender sender;
     private final FrameLoans loans;
     private final RequestMetrics requests;
     private final ConnectionMetrics counts;
@@ -95,6 +96,7 @@ public final class ConnectionManager {
         this.sasl = sasl;
         this.certificates = certificates;
         this.env = env;
+        this.sender = new ResponseSender(Dialect.of(env));
         this.requests = new RequestMetrics(env.clock());
         this.counts = new ConnectionMetrics(env.shards() == null ? 0 : env.shards().self(),
                 env.clock()::nanoTime);

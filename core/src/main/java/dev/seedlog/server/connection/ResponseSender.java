@@ -11,6 +11,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.wire.MessageTooLargeException;
 import dev.seedlog.wire.WireWriter;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ResponseHeader;
 import org.agrona.ExpandableDirectByteBuffer;
 
@@ -19,9 +20,13 @@ final class ResponseSender {
 
     private static final int KEPT_ENCODING_BYTES = 64 * 1024;
 
-    private final WireWriter writer = new WireWriter();
+    private final WireWriter writer;
     private final Outbound outbound = new Outbound();
     private ExpandableDirectByteBuffer encoded = new ExpandableDirectByteBuffer(KEPT_ENCODING_BYTES);
+
+    ResponseSender(Dialect dialect) {
+        writer = dialect.newWriter();
+    }
 
     /**
      * Encodes and queues a response.

@@ -27,6 +27,12 @@ public record ApiDefinition<Q extends WireMessage>(Api api, short lowestVersion,
         return version >= lowestVersion && version <= highestVersion;
     }
 
+    /** This API without higher versions. */
+    ApiDefinition<Q> upTo(short version) {
+        return version >= highestVersion ? this
+                : new ApiDefinition<>(api, lowestVersion, version, reader, owner, access, quota, failure);
+    }
+
     /** Whether a broker passes requests on to the active controller. */
     public boolean isForwarded() {
         return owner instanceof RequestOwner.FirstShard<Q> first && first.isForwarded();

@@ -4,6 +4,7 @@ import dev.seedlog.request.RequestHandler;
 import dev.seedlog.request.RequestReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.frame.Dialect;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,6 +18,21 @@ import org.jspecify.annotations.Nullable;
 public final class ApiTable {
 
     private final Map<Api, Row<?>> rows = new EnumMap<>(Api.class);
+    private final Dialect dialect;
+
+    /** Creates a table with all versions of this release. */
+    public ApiTable() {
+        this(Dialect.SEEDLOG);
+    }
+
+    /** Creates the table of a listener, which serves only the versions of the node's dialect. */
+    public ApiTable(Dialect dialect) {
+        this.dialect = dialect;
+    }
+
+    public Dialect dialect() {
+        return dialect;
+    }
 
     /**
      * An API and its handler.
@@ -35,7 +51,7 @@ public final class ApiTable {
 
     /** Adds a row, replacing one of the same API. */
     public <Q extends WireMessage> void add(ApiDefinition<Q> definition, @Nullable RequestHandler<Q> handler) {
-        rows.put(definition.api(), new Row<>(definition, handler));
+        rows.put(definition.api(), new Row<>(definition.upTo(dialect.versions().highest(definition.api())), handler));
     }
 
     /**

@@ -35,12 +35,13 @@ public final class RequestPipeline {
 
     private final ApiTable apis;
     private final RequestFailures failures;
-    private final WireReader reader = new WireReader();
+    private final WireReader reader;
     private @Nullable RequestFrame frame;
 
     /** Creates the pipeline. Rows may still be added to the table. */
     public RequestPipeline(ApiTable apis, RequestFailures failures) {
         this.apis = apis;
+        this.reader = apis.dialect().newReader();
         this.failures = failures;
     }
 

@@ -87,9 +87,9 @@ public final class ApiVersionsHandler {
                 .finalizedFeatures(finalized).finalizedFeaturesEpoch(features.epoch().getAsLong()).build());
     }
 
-    private static List<ApiVersionsResponse.SupportedFeatureKey> supported(boolean knowsLevel0) {
+    private List<ApiVersionsResponse.SupportedFeatureKey> supported(boolean knowsLevel0) {
         List<ApiVersionsResponse.SupportedFeatureKey> supported = new ArrayList<>();
-        SupportedFeatures.CURRENT.ranges().forEach((feature, range) -> {
+        SupportedFeatures.of(served.dialect()).ranges().forEach((feature, range) -> {
             if (range.max() > 0 && (range.min() > 0 || knowsLevel0)) {
                 supported.add(ApiVersionsResponse.SupportedFeatureKey.builder().name(feature)
                         .minVersion(range.min()).maxVersion(range.max()).build());

@@ -35,6 +35,7 @@ public final class PeerChannel {
     private static final int MAX_WAITING = 10_000;
 
     private final Clock clock;
+    private final PeerVersions own;
     private final String peer;
     private final RepeatedEvents warnings;
     private final ChannelListener listener;
@@ -46,6 +47,7 @@ public final class PeerChannel {
     PeerChannel(ShardEnv env, String peer, RepeatedEvents warnings, ChannelListener listener,
             Function<ChannelListener, RequestChannel> connect) {
         this.clock = env.clock();
+        this.own = Dialect.of(env).versions();
         this.peer = peer;
         this.warnings = warnings;
         this.listener = listener;
@@ -98,7 +100,8 @@ public final class PeerChannel {
 
     /** The highest common version; -1 without one. */
     private short commonVersion(PeerRequest request) {
-        short version = (short) Math.min(request.maxVersion(), versions().highest(request.api()));
+        int wanted = Math.min(request.maxVersion(), own.highest(request.api()));
+        short version = (short) Math.min(wanted, versions().highest(request.api()));
         return version >= request.minVersion() && versions().serves(request.api(), version) ? version : -1;
     }
 

@@ -43,8 +43,8 @@ public final class RequestChannel {
     private final Probes probes;
     private final Timer timeout;
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
-    private final WireReader reader = new WireReader();
-    private final WireWriter writer = new WireWriter();
+    private final WireReader reader;
+    private final WireWriter writer;
     private final ExpandableDirectByteBuffer encoded = new ExpandableDirectByteBuffer(ENCODING_BYTES);
     private final Outbound outbound = new Outbound();
 
@@ -63,6 +63,8 @@ public final class RequestChannel {
         this.clientId = clientId;
         this.listener = listener;
         this.traffic = listener.traffic();
+        this.reader = Dialect.of(env).newReader();
+        this.writer = Dialect.of(env).newWriter();
         this.probes = env.probes();
         this.timeout = env.timers().create("request timeout", this::onTimeout);
         this.connection = env.network().connect(to, new Handler());

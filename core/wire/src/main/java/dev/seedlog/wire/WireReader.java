@@ -44,6 +44,7 @@ public final class WireReader {
     private long memoryBytes;
     private long maxMemoryBytes;
     private long elementsLeft;
+    private int maxTag = Integer.MAX_VALUE;
 
     /**
      * Starts to read {@code lengthBytes} bytes at {@code offset}.
@@ -358,6 +359,19 @@ public final class WireReader {
             throw malformed(field, "a tagged field is " + remaining() + " bytes longer than its value");
         }
         limit = outerLimit;
+    }
+
+    /** Drops unknown fields with higher tags from all later messages. */
+    public WireReader skipTagsAbove(int tag) {
+        maxTag = tag;
+        return this;
+    }
+
+    /** Reads an unknown tagged field into the list of its structure, which is null while it is empty. */
+    public FixedList.@Nullable Growing<UnknownTaggedField> addUnknownTag(
+            FixedList.@Nullable Growing<UnknownTaggedField> fields, int tag) {
+        UnknownTaggedField field = readUnknownTag(tag);
+        return tag > maxTag ? fields : FixedList.Growing.add(fields, field);
     }
 
     /** Reads the value of an unknown tagged field. */

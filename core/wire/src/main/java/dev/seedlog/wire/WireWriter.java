@@ -31,6 +31,7 @@ public final class WireWriter {
     private @Nullable MutableDirectBuffer buffer;
     private int start;
     private int position;
+    private int maxTag = Integer.MAX_VALUE;
     private long objects;
     private long maxBufferedBytes = Integer.MAX_VALUE;
     private final List<FileRegion> regions = new ArrayList<>(0);
@@ -371,6 +372,21 @@ public final class WireWriter {
         position = end;
     }
 
+    /** Leaves unknown fields with higher tags out of all later messages. */
+    public WireWriter skipTagsAbove(int tag) {
+        maxTag = tag;
+        return this;
+    }
+
+    /** The number of these unknown tagged fields that are written. */
+    public int countUnknownTags(List<UnknownTaggedField> fields) {
+        int count = fields.size();
+        while (count > 0 && fields.get(count - 1).tag() > maxTag) {
+            count--;
+        }
+        return count;
+    }
+
     /**
      * Writes the unknown tagged fields from index {@code from} whose tags are lower than the known tag {@code below}.
      *
@@ -378,7 +394,8 @@ public final class WireWriter {
      */
     public int writeUnknownTags(List<UnknownTaggedField> fields, int from, int below, String field) {
         int next = from;
-        while (next < fields.size() && fields.get(next).tag() < below) {
+        int count = countUnknownTags(fields);
+        while (next < count && fields.get(next).tag() < below) {
             byte[] value = fields.get(next).value();
             writeUnsignedVarint(fields.get(next).tag());
             writeUnsignedVarint(value.length);

@@ -7,6 +7,8 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.env.NodeProgram;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.BrokerImage;
@@ -27,6 +29,7 @@ import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.sim.workload.hostile.IdleConnections;
 import dev.seedlog.simworld.DiskLosses;
 import dev.seedlog.simworld.SimNode;
+import dev.seedlog.wire.frame.Dialect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,9 @@ public final class ServerNode {
     private final List<ShardProgram> shards = new ArrayList<>();
     private final ClusterFeatures features;
     private final SimTopology topology;
+    private final RandomSource dialects;
+    private int kafkaPercent;
+    private boolean imitatesKafka;
     private CommittedMetadata metadata;
     private List<String> directories;
     private Map<String, @Nullable String> overrides = Map.of();
@@ -81,6 +87,8 @@ public final class ServerNode {
         this.settings = new TreeMap<>(plan.settings().node());
         settings.putIfAbsent(BrokerConfigKeys.SEEDLOG_DISK_RESERVE_BYTES.name(), RESERVE_BYTES);
         topology = plan.topology();
+        kafkaPercent = topology.kafkaPercent();
+        dialects = new SeededRandom(plan.noiseSeed()).fork("dialects/" + member.id());
         settings.putAll(topology.settings(member, controllerPort));
         addListenerForUsers();
         node = machine;
@@ -92,6 +100,16 @@ public final class ServerNode {
     /** From its next start on, the node reports to the observers of another metadata log. */
     public void joinHistory(CommittedMetadata other) {
         metadata = other;
+    }
+
+    /** Sets the dialect of its next processes. */
+    public void speak(Dialect dialect) {
+        kafkaPercent = dialect == Dialect.SEEDLOG ? 0 : 100;
+    }
+
+    /** Whether its last process speaks the dialect of Kafka. */
+    public boolean imitatesKafka() {
+        return imitatesKafka;
     }
 
     /** Whether it reports to the observers of this metadata log. */
@@ -250,9 +268,10 @@ public final class ServerNode {
             node.disk().descriptors().limit(Integer.parseInt(
                     setting(BrokerConfigKeys.SEEDLOG_MAX_OPEN_FILES.name(), String.valueOf(Integer.MAX_VALUE))));
             NodeProgram program = factory.create(current, metadata);
+            imitatesKafka = dialects.nextInt(100) < kafkaPercent;
             shards.clear();
             node.start(Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1")), (env, control) -> {
-                ShardProgram shard = program.createShard(env, control);
+                ShardProgram shard = program.createShard(imitatesKafka ? KafkaImitation.in(env) : env, control);
                 shards.add(shard);
                 return shard;
             });

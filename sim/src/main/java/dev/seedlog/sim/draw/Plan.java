@@ -38,6 +38,10 @@ public record Plan(
         return new Plan(topology, settings, WorkloadPlan.NONE, List.of(), noiseSeed);
     }
 
+    Plan withTopology(SimTopology other) {
+        return new Plan(other, settings, workload, faults, noiseSeed);
+    }
+
     /** This plan with other settings. */
     public Plan withSettings(RunSettings others) {
         return new Plan(topology, others, workload, faults, noiseSeed);
@@ -108,7 +112,8 @@ public record Plan(
     public String describeCluster() {
         long controllers = topology.members().stream().filter(each -> each.is(ProcessRole.CONTROLLER)).count();
         long brokers = topology.members().stream().filter(each -> each.is(ProcessRole.BROKER)).count();
-        return "controllers " + controllers + ", brokers " + brokers + ", replicas " + topology.replicas();
+        return "controllers " + controllers + ", brokers " + brokers + ", replicas " + topology.replicas()
+                + (topology.isMixed() ? ", mixed with Kafka" : "");
     }
 
     /** The settings that decide what may be lost. */

@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  *     find each other with the addresses in the log
  * @param racks the number of racks, or 0
  * @param roles configurations in which brokers differ from controllers
+ * @param kafkaPercent the probability with which a node imitates Kafka, drawn at each of its starts
  */
 public record SimTopology(Topology nodes, int replicas, Map<String, String> replication,
-        int movingController, int racks, @Nullable RoleSettings roles) {
+        int movingController, int racks, @Nullable RoleSettings roles, int kafkaPercent) {
 
     /** One node with both roles. */
     public static final SimTopology SOLE = new SimTopology(Topology.combined(1), 1, Map.of());
@@ -45,7 +46,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
 
     /** Nodes without racks, whose controllers keep their ports. */
     public SimTopology(Topology nodes, int replicas, Map<String, String> replication) {
-        this(nodes, replicas, replication, 0, 0, null);
+        this(nodes, replicas, replication, 0, 0, null, 0);
     }
 
     /** Copies the settings. */
@@ -57,7 +58,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     public SimTopology withReplication(String key, String value) {
         Map<String, String> more = new TreeMap<>(replication);
         more.put(key, value);
-        return new SimTopology(nodes, replicas, more, movingController, racks, roles);
+        return new SimTopology(nodes, replicas, more, movingController, racks, roles, kafkaPercent);
     }
 
     /** The nodes. */
@@ -130,7 +131,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         if (fitting < replicas) {
             settings.putAll(replicationFactors(fitting));
         }
-        return new SimTopology(others, fitting, settings);
+        return new SimTopology(others, fitting, settings).withKafkaPercent(kafkaPercent);
     }
 
     /** Gives some clusters with several controllers dynamic voters. */
@@ -142,7 +143,8 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         if (!changing || controllers == 1) {
             return this;
         }
-        SimTopology dynamic = new SimTopology(nodes.withDynamicVoters(), replicas, replication, mover, racks, roles);
+        SimTopology dynamic =
+                new SimTopology(nodes.withDynamicVoters(), replicas, replication, mover, racks, roles, kafkaPercent);
         // A controller that moves may only become a voter among enough others, which the operator sees to.
         return !moving && random.nextInt(100) < AUTO_JOIN_PERCENT ? dynamic.withReplication(AUTO_JOIN, "true")
                 : dynamic;
@@ -153,7 +155,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         boolean wanted = random.nextInt(100) < RACKS_PERCENT;
         int count = 2 + random.nextInt(2);
         return wanted && replicas > 1
-                ? new SimTopology(nodes, replicas, replication, movingController, count, roles)
+                ? new SimTopology(nodes, replicas, replication, movingController, count, roles, kafkaPercent)
                 : this;
     }
 
@@ -165,7 +167,16 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
 
     /** This topology with differences between brokers and controllers. */
     public SimTopology withRoles(RoleSettings others) {
-        return new SimTopology(nodes, replicas, replication, movingController, racks, others);
+        return new SimTopology(nodes, replicas, replication, movingController, racks, others, kafkaPercent);
+    }
+
+    SimTopology withKafkaPercent(int percent) {
+        return new SimTopology(nodes, replicas, replication, movingController, racks, roles, percent);
+    }
+
+    /** Whether nodes may imitate Kafka. The cluster then has only Kafka's guarantees. */
+    public boolean isMixed() {
+        return kafkaPercent > 0;
     }
 
     /** Whether there is a single node. */

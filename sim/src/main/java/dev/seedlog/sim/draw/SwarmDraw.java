@@ -32,6 +32,9 @@ public final class SwarmDraw {
     private static final int QUOTA_RUNS = 4;
     /** One in so many runs has tiered storage. */
     private static final int TIERED_RUNS = 3;
+    /** In one of so many clusters without tiered storage, nodes imitate Kafka. */
+    private static final int MIXED_RUNS = 5;
+    private static final int KAFKA_PERCENT = 50;
 
     private final RandomSource random;
 
@@ -71,6 +74,8 @@ public final class SwarmDraw {
         if (tiers.nextInt(TIERED_RUNS) == 0) {
             plan = TierDraw.applyTo(plan, tiers);
             mix = TierDraw.addFaults(mix, root.fork("faults of the store"));
+        } else if (!topology.isSole() && root.fork("dialects").nextInt(MIXED_RUNS) == 0) {
+            plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
         }
         plan = plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
         return WindowDraw.addTo(plan, root.fork("windows"));

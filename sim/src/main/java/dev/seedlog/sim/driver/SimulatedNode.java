@@ -18,6 +18,7 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.frame.Dialect;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -310,6 +311,12 @@ public final class SimulatedNode implements ClusterNode {
     public SimulatedNode pauseInWritingTurn() {
         machine().inWritingTurn(machine()::pause);
         return note("is to be paused when it writes");
+    }
+
+    /** Sets the protocol that the node speaks from its next start on. */
+    public SimulatedNode speak(Dialect dialect) {
+        server.speak(dialect);
+        return note("will speak the dialect " + dialect);
     }
 
     /** Starts the node again, with another port for its controller. */

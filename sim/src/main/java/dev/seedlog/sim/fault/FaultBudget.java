@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Nor may a broker lose data while another one has a damaged log.
  * <li>A replica whose log has lost records does not count as another replica, even before its broker reports that.
  * <li>The last eligible replica of a partition without a leader may not fail to flush.
+ * <li>No broker of a mixed cluster may lose records. Kafka takes a kill for a loss too, and kills have no budget.
  * </ul>
  */
 public final class FaultBudget {
@@ -41,6 +42,7 @@ public final class FaultBudget {
     private final ServerCluster cluster;
     private final CommittedMetadata metadata;
     private final boolean exceeded;
+    private final boolean isMixed;
     private final boolean flushedAcks;
     private final int defaultMinIsr;
     /** For each broker, the number of its processes at its last fault. */
@@ -55,6 +57,7 @@ public final class FaultBudget {
         this.cluster = cluster;
         this.metadata = cluster.metadata();
         this.exceeded = plan.settings().beyondBudget();
+        this.isMixed = plan.topology().isMixed();
         this.flushedAcks = plan.settings().flushedAcks();
         this.defaultMinIsr = Integer.parseInt(plan.topology().replication().getOrDefault(MIN_ISR, "1"));
         metadata.whenNewer((before, after) -> unreported.removeIf(replica -> {
@@ -169,7 +172,7 @@ public final class FaultBudget {
 
     private boolean allowsLostRecords(ServerNode server) {
         MetadataImage image = metadata.newest();
-        if (!image.features().eligibleLeaderReplicasEnabled() || !isNoOtherPending(server, hit)) {
+        if (isMixed || !image.features().eligibleLeaderReplicasEnabled() || !isNoOtherPending(server, hit)) {
             return false;
         }
         for (TopicImage topic : image.topics().byId().values()) {

@@ -230,6 +230,7 @@ public final class Nemesis {
             node.disk().end();
             node.operator().start();
         }
+        new MoveCompletion(site.world(), cluster, machine -> node(machine).operator().restart()).watch();
         countLasting();
     }
 

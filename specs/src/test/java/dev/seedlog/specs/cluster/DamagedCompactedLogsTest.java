@@ -10,6 +10,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.node.GiveUpProgram;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
@@ -20,6 +21,7 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.frame.Dialect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -228,6 +230,63 @@ class DamagedCompactedLogsTest {
         startWithADeletedKey(List.of(1, 2));
         replica(3).flip(7, IN_CHECKSUM);
 
+        assertHealed();
+    }
+
+    @Test
+    void aNewFollowerPassesTheGapsOfKafkasLeader() {
+        cluster.node(1).speak(Dialect.KAFKA_3_9);
+        startWithADeletedKey(ALL);
+        cluster.node(3).loseDisk().start().awaitServing();
+
+        assertHealed();
+    }
+
+    /** Kafka does not say that it has removed the tombstone, so only the whole log is safe. */
+    @Test
+    void aDeletedKeyDoesNotComeBackFromKafkasLeader() {
+        cluster.node(1).speak(Dialect.KAFKA_3_9);
+        startWithADeletedKey(List.of(1, 2));
+        replica(3).flip(7, IN_CHECKSUM);
+
+        assertHealed();
+        assertTrue(replica(3).setAsideBytes() > 25L * replica(3).batchBytes(1));
+    }
+
+    private PartitionImage partition() {
+        return cluster.metadata().topics().partition(topic.id(), 0);
+    }
+
+    /** Broker 3 leaves the ISR by its lag, and stays in the ELR because broker 2 is down. */
+    private void truncateAnEligibleFollowerUnderKafkasController() {
+        cluster.config("replica.lag.time.max.ms", "5000").node(4).speak(Dialect.KAFKA_3_9);
+        start("compact", ALL);
+        fillTo(30);
+        letCleanersRun();
+        cluster.node(2).stop();
+        replica(3).zero(3);
+        cluster.stepUntil("it has truncated", () -> partition().isIncomplete(3));
+        assertEquals(List.of(3), partition().elr());
+    }
+
+    @Test
+    void anEligibleFollowerIsRepairedUnderKafkasController() {
+        truncateAnEligibleFollowerUnderKafkasController();
+        cluster.awaitIsr("prices", 0, List.of(1, 3));
+
+        cluster.node(2).restart();
+        assertHealed();
+    }
+
+    @Test
+    void kafkasControllerDoesNotElectATruncatedFollowerThatIsEligible() {
+        truncateAnEligibleFollowerUnderKafkasController();
+        cluster.node(1).isolateFromBrokers().stop();
+        cluster.assertHolds(Duration.ofSeconds(5), "no leader", () -> !partition().hasLeader(),
+                () -> partition().toString());
+
+        cluster.node(1).heal().restart();
+        cluster.node(2).restart();
         assertHealed();
     }
 

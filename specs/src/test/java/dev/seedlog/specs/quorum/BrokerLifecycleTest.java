@@ -15,6 +15,7 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.SimOptions;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import dev.seedlog.wire.message.BrokerRegistrationResponse;
@@ -62,7 +63,7 @@ class BrokerLifecycleTest {
         var registration = new BrokerRegistration(1, cluster.clusterId(), List.of(listener), null,
                 broker().logDirs(), -1, BrokerRegistration.Evidence.NONE, 1_000);
         assertEquals(0, cluster.call(node.controllerAddress(), Api.BROKER_REGISTRATION, 4,
-                registration.request(new Uuid(7, 7)), BrokerRegistrationResponse::read).errorCode());
+                registration.request(new Uuid(7, 7), Dialect.SEEDLOG), BrokerRegistrationResponse::read).errorCode());
     }
 
     @Test

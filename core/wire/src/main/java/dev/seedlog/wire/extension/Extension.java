@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Extension {
 
+    /** The lowest of Seedlog's tags, far above Kafka's. */
+    int FIRST_TAG = 10_000;
+
     int tag();
 
     /** Encodes the value, without tag and size. */

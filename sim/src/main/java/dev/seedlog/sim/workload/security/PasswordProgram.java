@@ -25,6 +25,8 @@ public final class PasswordProgram implements NodeProgram {
     /** The name of the client. */
     public static final String NAME = "passwords";
 
+    /** Without Fetch 18, a broker may learn a password only a second after its change. */
+    private static final int REJECTIONS_PER_CHANGE = 10;
     private static final long FRAME_BYTES = 1_000_000;
     private static final long MEAN_PAUSE_NANOS = Nanos.ofSeconds(2);
 
@@ -58,6 +60,8 @@ public final class PasswordProgram implements NodeProgram {
         private boolean unsupported;
         private boolean isLoggedIn;
         private int lastSent;
+        /** The final logins with the newest password that brokers have rejected. */
+        private int rejections;
         /** The last password whose change was acknowledged. */
         private int newest = PasswordCalls.NONE;
 
@@ -140,10 +144,12 @@ public final class PasswordProgram implements NodeProgram {
             if (last != null && last.hasAccepted(newest)) {
                 left.remove(last.broker());
             }
+            rejections += last != null && last.hasRejected(newest) ? 1 : 0;
             if (unsupported || newest != PasswordCalls.NONE && left.isEmpty()) {
                 isLoggedIn = true;
-            } else if (newest == PasswordCalls.NONE || last != null && last.hasRejected(newest)) {
+            } else if (newest == PasswordCalls.NONE || rejections >= REJECTIONS_PER_CHANGE) {
                 // A delayed request may have set an earlier password again.
+                rejections = 0;
                 change();
             } else {
                 logIn(left.peek(), newest);
