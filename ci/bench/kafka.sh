@@ -22,6 +22,7 @@ bench_prepare() {
     fi
     NODE_KAFKA_CLASSPATH=$(<"$kafka")
     export NODE_KAFKA_CLASSPATH
+    # shellcheck disable=SC2034
     BENCH_CLASSPATH=$PWD/$classes:$NODE_KAFKA_CLASSPATH
     if [[ ! -d $classes || -n $(find ci/bench/java "$kafka" -newer "$classes") ]]; then
         rm -rf "$classes" "$classes.new"
