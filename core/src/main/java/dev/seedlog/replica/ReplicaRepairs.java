@@ -39,8 +39,9 @@ import org.slf4j.LoggerFactory;
  * <p>Invariant: a replica gives up valid records only after the leader has sent them, and the controller has confirmed
  * that the replica is in neither the ISR nor the ELR. Until then it may be elected, and is better than an empty one.
  *
- * <p>Kafka's controller knows no resignation. A damaged leader then leads all the same, and a follower leaves the ISR by its
- * lag. In place of the confirmation, a truncated replica counts as {@linkplain IncompleteReplicas incomplete}.
+ * <p>Kafka's controller knows no resignation. A damaged leader then leads all the same, and a follower leaves the
+ * ISR by its lag. In place of the confirmation, a truncated replica counts as
+ * {@linkplain IncompleteReplicas incomplete}.
  */
 public final class ReplicaRepairs implements DamageListener {
 

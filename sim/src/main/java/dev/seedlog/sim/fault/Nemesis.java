@@ -230,7 +230,6 @@ public final class Nemesis {
             node.disk().end();
             node.operator().start();
         }
-        new MoveCompletion(site.world(), cluster, machine -> node(machine).operator().restart()).watch();
         countLasting();
     }
 
