@@ -8,6 +8,7 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.FeatureCalls;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.client.fetch.FetcherSettings;
@@ -24,6 +25,7 @@ import dev.seedlog.client.range.RangeConsumer;
 import dev.seedlog.client.range.RangeListener;
 import dev.seedlog.client.range.RangeSettings;
 import dev.seedlog.env.Timer;
+import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
@@ -136,6 +138,7 @@ class RangeConsumerTest {
         cluster.node(1).config("seedlog.remote.storage.url", "s3://bucket")
                 .config("seedlog.remote.storage.timeout.ms", "1000")
                 .config("remote.log.manager.task.interval.ms", "100").restart().awaitServing();
+        cluster.call(FeatureCalls.update(SupportedFeatures.SEEDLOG, (short) 1, FeatureCalls.Change.UPGRADE));
         assertEquals(ErrorCode.NONE, cluster.call(ConfigCalls.alterTopic(TOPIC,
                 Map.of("remote.storage.enable", "true", "local.retention.ms", "1", "retention.ms", "-1"))).error());
         cluster.awaitUntil(() -> cluster.world().probes().count("tier.local.deleted") == PARTITIONS);

@@ -42,7 +42,7 @@ enum CheckBug {
     DUPLICATE_REJECTED("duplicate", "partition", SingleFaultBug.DUPLICATE_REJECTED.bug()),
     /** The earliest offset is returned five records too late. */
     START_TOLD_TOO_LATE("lost-write", VerdictOfSeed.NONE,
-            Bug.in("server.partition.ListOffsetsHandler", "boundary/3", PlantedBugs.StartTooLate.class)),
+            Bug.in("server.partition.ListedLog", "boundary/2", PlantedBugs.StartTooLate.class)),
     /** Retention keeps half of retention.bytes. */
     HALF_RETAINED("deleted-too-early", VerdictOfSeed.NONE,
             Bug.in("log.config.LogConfig", "retentionBytes/0", PlantedBugs.Half.class)),

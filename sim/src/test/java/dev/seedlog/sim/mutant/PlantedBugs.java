@@ -339,7 +339,7 @@ final class PlantedBugs {
         }
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Argument(0) PartitionLog log, @Advice.Return(readOnly = false) long start) {
+        static void exit(@Advice.FieldValue("log") PartitionLog log, @Advice.Return(readOnly = false) long start) {
             if (start >= 0 && start + 5 < log.highWatermark()) {
                 start += 5;
             }

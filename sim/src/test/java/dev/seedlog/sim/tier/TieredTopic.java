@@ -9,12 +9,14 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.FeatureCalls;
 import dev.seedlog.client.admin.RecordCalls;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.cluster.ReplicaLog;
@@ -97,6 +99,7 @@ final class TieredTopic implements AutoCloseable {
         t.fail(StoreFault.FULL).where(url -> url.contains(BucketLayout.STAMPS));
         t.cluster.nodes().forEach(node -> node.config("remote.log.storage.system.enable", "true").restart());
         t.cluster.awaitServing();
+        t.cluster.call(FeatureCalls.update(SupportedFeatures.SEEDLOG, (short) 1, FeatureCalls.Change.UPGRADE));
         return t;
     }
 

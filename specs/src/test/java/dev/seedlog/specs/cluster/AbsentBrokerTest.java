@@ -40,7 +40,7 @@ class AbsentBrokerTest {
     }
 
     private List<String> logs() {
-        return absent.disk().names("/data", true).stream().filter(name -> name.startsWith("orders")).toList();
+        return absent.disk().names("/data", true).stream().filter(name -> name.contains("orders")).toList();
     }
 
     @Test

@@ -139,7 +139,8 @@ class SeveralNodesTest {
             SimulatedNode twin = cluster.addTwinOf(cluster.node(4));
             twin.start().awaitExit();
             assertEquals("broker 4 could not register with the controller within 5000 ms"
-                    + " (initial.broker.registration.timeout.ms)", twin.exitReason());
+                    + " (initial.broker.registration.timeout.ms); the last response was DUPLICATE_BROKER_REGISTRATION",
+                    twin.exitReason());
             createTopicThrough(cluster.node(4), "orders");
             assertEquals(2, metadataOf(cluster.node(4)).brokers().size());
         }
