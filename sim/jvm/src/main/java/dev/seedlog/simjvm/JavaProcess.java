@@ -17,6 +17,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.Driver;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.HashMap;
@@ -28,6 +30,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
@@ -302,6 +305,12 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     @Override
     public void onPoll(Object records) {
         observer.onPoll(records);
+    }
+
+    @Override
+    public Object onJdbcConnection(Object connection, Object source) {
+        return source instanceof Driver || source instanceof DataSource
+                ? observer.onJdbcConnection((Connection) connection) : connection;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.seedlog.simjvm;
 
 import java.lang.System.Logger.Level;
+import java.sql.Connection;
 
 /** Observes a Java process. It is called in the middle of a turn, so it must schedule any fault as an event. */
 public interface ProcessObserver {
@@ -24,6 +25,15 @@ public interface ProcessObserver {
 
     /** A KafkaConsumer returns these ConsumerRecords. */
     default void onPoll(Object records) {
+    }
+
+    /** A driver, a data source or a pool returns a connection. The process gets the result in its place. */
+    default Connection onJdbcConnection(Connection connection) {
+        return connection;
+    }
+
+    /** The process has crashed or exited before the end of the run. The driver calls this between two events. */
+    default void onEnded() {
     }
 
     /** The process writes bytes, which leave at the end of the turn. */

@@ -96,7 +96,7 @@ final class Scheduler {
         }
     }
 
-    private void lend(SimulatedThread first) {
+    void lend(SimulatedThread first) {
         long seenSwitches = switches;
         long seenNanos = System.nanoTime();
         first.resume();

@@ -3,7 +3,6 @@ package dev.seedlog.simjvm;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.simjvm.agent.Agent;
 import dev.seedlog.simjvm.hook.Baton;
-import dev.seedlog.simjvm.hook.HookedThread;
 import dev.seedlog.simjvm.hook.StaticFields;
 import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.SimWorld;
@@ -12,10 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -106,7 +102,9 @@ public final class SimulatedJvm implements AutoCloseable {
     private void unwindEnded() {
         for (int i = processes.size() - 1; i >= 0; i--) {
             if (processes.get(i).hasEnded()) {
-                scheduler.kill(processes.remove(i).threads());
+                JavaProcess ended = processes.remove(i);
+                scheduler.kill(ended.threads());
+                ended.observer().onEnded();
             }
         }
     }
@@ -121,19 +119,7 @@ public final class SimulatedJvm implements AutoCloseable {
      * between two events, so it may change and run the world. Its exceptions are thrown to the caller.
      */
     public <T> T callOnDriver(Supplier<T> action) {
-        SimulatedThread caller = SimulatedThread.current();
-        FutureTask<T> call = new FutureTask<>(action::get);
-        calls.add(() -> {
-            call.run();
-            caller.wake(SimulatedThread.Wait.DRIVER);
-        });
-        caller.block(SimulatedThread.Wait.DRIVER, HookedThread.FOREVER);
-        try {
-            return call.get();
-        } catch (ExecutionException | InterruptedException e) {
-            // The caller's stack says more than the driver's.
-            throw Exceptions.rethrow(Objects.requireNonNullElse(e.getCause(), e).fillInStackTrace());
-        }
+        return ServerThread.callOn(calls::add, action::get);
     }
 
     public boolean hasCall() {

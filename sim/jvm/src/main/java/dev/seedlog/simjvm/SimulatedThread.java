@@ -27,6 +27,8 @@ final class SimulatedThread implements HookedThread {
 
     /** A thread that reads the clock this often without blocking is taken to wait for it, as Kafka Streams does. */
     private static final int MAX_CLOCK_READS = 2_000;
+    /** The same for the task of a server. H2 retries a whole statement in a loop while its key is locked. */
+    private static final int MAX_CLOCK_READS_IN_TASK = 32;
     private static final int MAX_ENTERED = 16;
     private static final long MIN_IDLE_NANOS = 50_000;
     private static final long MAX_IDLE_NANOS = Nanos.ofMillis(10);
@@ -54,6 +56,7 @@ final class SimulatedThread implements HookedThread {
     private boolean isInterrupted;
     private volatile boolean isKilled;
     private int clockReads;
+    private boolean isOfServer;
     private long idleNanos = MIN_IDLE_NANOS;
 
     SimulatedThread(Thread thread, JavaProcess process, Scheduler scheduler) {
@@ -215,7 +218,20 @@ final class SimulatedThread implements HookedThread {
         idleNanos = MIN_IDLE_NANOS;
     }
 
+    void beginServerTask() {
+        isOfServer = true;
+        resetIdleTime();
+    }
+
     // ---- the end ----
+
+    /** Interrupts it, and runs it until it has to wait. The driver calls this after the world's last event. */
+    void interruptAndRun() {
+        interrupt();
+        if (!hasEnded && !isKilled && canRun()) {
+            scheduler.lend(this);
+        }
+    }
 
     @Override
     public boolean isKilled() {
@@ -293,6 +309,8 @@ final class SimulatedThread implements HookedThread {
     private Clock readClock() {
         if (++clockReads > MAX_CLOCK_READS) {
             block(Wait.TIME, Nanos.ofMillis(1));
+        } else if (isOfServer && clockReads > MAX_CLOCK_READS_IN_TASK) {
+            yieldTurn();
         }
         return process.env().clock();
     }

@@ -23,6 +23,7 @@ import dev.seedlog.wire.message.ProduceResponse;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -93,6 +94,16 @@ final class ClientWatch implements ProcessObserver {
                     .forEach(range -> process.note(Kind.STEP, "polled " + range, range));
             process.onMoment(Moment.AFTER_POLL);
         }
+    }
+
+    @Override
+    public Connection onJdbcConnection(Connection connection) {
+        return run.databases().accept(process, connection);
+    }
+
+    @Override
+    public void onEnded() {
+        run.databases().onEnded(process);
     }
 
     /** Kafka's clients write each request with one call. */

@@ -14,7 +14,13 @@ public enum Moment {
     /** A request to commit offsets or a transaction is about to be sent. */
     BEFORE_COMMIT("before its next commit"),
     /** The response to such a request arrives. A crash comes before the process sees it. */
-    AFTER_COMMIT("after its next commit");
+    AFTER_COMMIT("after its next commit"),
+    /** The database has executed a JDBC statement, a commit or a rollback. The process has not seen the result. */
+    AFTER_STATEMENT("after its next SQL statement"),
+    /** The commit of a JDBC transaction with writes, or a write with auto-commit, is about to be sent. */
+    BEFORE_DATABASE_COMMIT("before its next database commit"),
+    /** The database has made such a commit. The process has not seen the result. */
+    AFTER_DATABASE_COMMIT("after its next database commit");
 
     private final String words;
 

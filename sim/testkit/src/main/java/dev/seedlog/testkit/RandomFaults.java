@@ -15,9 +15,11 @@ import dev.seedlog.testkit.Supervisor.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,7 @@ final class RandomFaults {
             FaultKind.CLEAN_RESTART, FaultKind.PAUSE);
     private static final List<FaultKind> OF_LINKS = List.of(FaultKind.PARTITION, FaultKind.ONE_WAY_PARTITION,
             FaultKind.RESET, FaultKind.SLOW_LINK);
+    private static final List<Moment> OF_CLIENTS = List.copyOf(EnumSet.range(Moment.AFTER_POLL, Moment.AFTER_COMMIT));
     private static final long MEAN_GAP_NANOS = Nanos.ofSeconds(20);
     private static final int MAX_DOWN_MS = 10_000;
     /** Longer than Kafka's default of {@code delivery.timeout.ms}, so that sends fail. */
@@ -38,12 +41,16 @@ final class RandomFaults {
     private static final int LONG_OUTAGE_ODDS = 8;
 
     /** A fault in words, and the action that schedules it. */
-    private record Drawn(long atNanos, String words, Runnable schedule) {
+    private record Drawn(long atNanos, Supplier<String> words, Runnable schedule) {
+
+        Drawn(long atNanos, String words, Runnable schedule) {
+            this(atNanos, () -> words, schedule);
+        }
     }
 
     private final SimulatedRun run;
     private final FaultPlan plan;
-    private final List<String> injected = new ArrayList<>();
+    private final List<Supplier<String>> injected = new ArrayList<>();
     private int periods;
     private int drawnCount;
 
@@ -54,7 +61,7 @@ final class RandomFaults {
 
     /** The faults so far, with the numbers by which a plan keeps them. */
     List<String> injected() {
-        return injected;
+        return injected.stream().map(Supplier::get).toList();
     }
 
     void inject(long durationNanos, List<Supervisor> victims) {
@@ -68,7 +75,8 @@ final class RandomFaults {
         run.onFault(durationNanos);
         for (Drawn fault : faults) {
             if (plan.admits(++drawnCount)) {
-                injected.add(drawnCount + ". " + fault.words);
+                int number = drawnCount;
+                injected.add(() -> number + ". " + fault.words.get());
                 fault.schedule.run();
             }
         }
@@ -107,10 +115,16 @@ final class RandomFaults {
                     () -> run.world().in(delayNanos, choice.effect.action()));
         }
         List<Moment> moments =
-                needsResponse ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : List.of(Moment.values());
+                needsResponse ? List.of(Moment.AFTER_SEND, Moment.AFTER_COMMIT) : OF_CLIENTS;
         Moment moment = moments.get(random.nextInt(moments.size()));
-        return new Drawn(delayNanos, choice.words + " " + moment.words() + ", from " + time,
-                () -> run.world().in(delayNanos, () -> victim.at(moment, choice.effect, deadlineNanos)));
+        RandomMoment when = new RandomMoment(moment);
+        return new Drawn(delayNanos, () -> choice.words + " " + when.words() + ", from " + time,
+                () -> run.world().in(delayNanos, () -> {
+                    if (run.databases().isUsedBy(victim)) {
+                        when.includeDatabase(new SeededRandom(plan.seed()).fork("SQL " + delayNanos), needsResponse);
+                    }
+                    when.schedule(victim, choice.effect, deadlineNanos);
+                }));
     }
 
     /** An effect with its words. */

@@ -73,6 +73,11 @@ public final class SimulatedProcess {
         return apply(Moment.AFTER_SEND, Effect.LOST_RESPONSE);
     }
 
+    /** Resets a JDBC connection after the database has committed its next writes. The caller gets SQLSTATE 08006. */
+    public SimulatedProcess loseNextDatabaseCommitResponse() {
+        return apply(Moment.AFTER_DATABASE_COMMIT, Effect.LOST_RESPONSE);
+    }
+
     /** Crashes it, and leaves it down until {@link #start}. */
     public SimulatedProcess kill() {
         return apply(supervisor::kill);

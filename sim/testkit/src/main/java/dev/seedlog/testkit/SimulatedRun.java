@@ -44,7 +44,8 @@ final class SimulatedRun implements DriverAccess {
     private static final long MIN_POLL_NANOS = Nanos.ofMillis(10);
     private static final long MAX_POLL_NANOS = Nanos.ofSeconds(1);
     /** The machines of the driver and the sources of the timeline. */
-    private static final Set<String> RESERVED_NAMES = Set.of("admin", "client", "network", Timeline.METADATA);
+    private static final Set<String> RESERVED_NAMES =
+            Set.of("admin", "client", "network", Timeline.METADATA, DatabaseServer.NAME);
 
     private final ClusterSpec spec;
     private final FaultPlan plan;
@@ -52,6 +53,7 @@ final class SimulatedRun implements DriverAccess {
     private final SimulatedCluster cluster;
     private final Journal journal;
     private final Traffic traffic = new Traffic();
+    private final DatabaseServer databases = new DatabaseServer(this);
     private final RandomFaults faults;
     private final Simulation simulation;
     private final Map<String, Supervisor> processes = new LinkedHashMap<>();
@@ -78,7 +80,7 @@ final class SimulatedRun implements DriverAccess {
 
     /** Runs the body of the test until it ends, and then ends all threads. */
     Outcome execute(SimulatedJvm.Main body) {
-        try (SimulatedJvm opened = SimulatedJvm.open(world())) {
+        try (SimulatedJvm opened = SimulatedJvm.open(world()); databases) {
             jvm = opened;
             startCluster();
             Outcome.Failure failure = drive(start(Timeline.TEST, Role.TEST, () -> {
@@ -285,6 +287,10 @@ final class SimulatedRun implements DriverAccess {
 
     Journal journal() {
         return journal;
+    }
+
+    DatabaseServer databases() {
+        return databases;
     }
 
     Traffic traffic() {

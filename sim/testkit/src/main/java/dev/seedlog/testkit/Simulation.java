@@ -56,6 +56,17 @@ public final class Simulation extends DrivenCluster {
     }
 
     /**
+     * Creates an H2 database in memory, which survives all crashes and ends with the run. The test brings
+     * {@code com.h2database:h2}.
+     *
+     * @param statements SQL that sets it up; none if the application migrates its schema
+     * @return its JDBC URL, for no user or the user {@code sa}, with an empty password
+     */
+    public String database(String... statements) {
+        return run.databases().create(statements);
+    }
+
+    /**
      * Produces input in the background, at an even pace. Each record is written exactly once and in order, in spite of
      * all faults. Records without a key or a partition go to the partitions in turn.
      *

@@ -24,7 +24,7 @@ final class Supervisor {
 
     /** The kinds of processes. Only an application's machine gets network faults, and restarts. */
     enum Role {
-        APPLICATION, FEED, TEST
+        APPLICATION, FEED, TEST, DATABASE
     }
 
     /**
@@ -160,6 +160,12 @@ final class Supervisor {
     /** Injects a fault at the next such moment before a deadline. */
     void at(Moment moment, Effect effect, long deadlineNanos) {
         triggers.add(new Trigger(moment, effect, deadlineNanos));
+    }
+
+    /** Injects a fault after {@code skipped} such moments have passed. */
+    void at(Moment moment, int skipped, Effect effect, long deadlineNanos) {
+        at(moment, skipped == 0 ? effect : new Effect(() -> at(moment, skipped - 1, effect, deadlineNanos), false),
+                deadlineNanos);
     }
 
     /** Fires the oldest fault that waits for this moment. Returns whether a response is lost. */

@@ -86,6 +86,9 @@ final class ClassRewriter extends ClassVisitor {
         if (extent.includes(Treatment.BLOCKS)) {
             code = new UnwindRewriter(code, isApplication);
         }
+        if (isApplication && JdbcRewriter.mayConnect(access, name, descriptor)) {
+            code = new JdbcRewriter(code);
+        }
         HookTable.Entry entry = hooks.ofBody(className, name, descriptor);
         return entry == null ? code : new BodyRewriter(code, entry, Type.getReturnType(descriptor));
     }

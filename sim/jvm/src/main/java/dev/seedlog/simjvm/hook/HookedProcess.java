@@ -44,6 +44,9 @@ public interface HookedProcess {
     /** A KafkaConsumer returns these ConsumerRecords. */
     void onPoll(Object records);
 
+    /** Returns a JDBC connection or its replacement. The bootstrap class loader lacks the types of JDBC. */
+    Object onJdbcConnection(Object connection, Object source);
+
     boolean isLogged(Level level, String className);
 
     /** Logs a message with placeholders as in SLF4J. The last argument may be an exception. */

@@ -120,4 +120,9 @@ public final class ProcessHooks {
         }
         return records;
     }
+
+    /** Called with the result and the receiver of each method that may open a JDBC connection. */
+    public static @Nullable Object onJdbcConnection(@Nullable Object connection, Object source) {
+        return connection != null && Baton.isScheduled() ? process().onJdbcConnection(connection, source) : connection;
+    }
 }

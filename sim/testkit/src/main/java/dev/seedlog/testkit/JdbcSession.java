@@ -1,0 +1,135 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.simjvm.ServerThread;
+import dev.seedlog.simjvm.hook.Baton;
+import dev.seedlog.simjvm.hook.HookedProcess;
+import dev.seedlog.testkit.Journal.Kind;
+import dev.seedlog.testkit.Supervisor.Role;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A connection of a process to the {@link DatabaseServer}. Its statements take time, and meet the process's faults. */
+final class JdbcSession {
+
+    static final String COMMIT = "commit";
+    static final String ROLLBACK = "rollback";
+
+    private static final long ONE_WAY_NANOS = Nanos.ofMillis(1) / 2;
+    private static final Pattern READ = Pattern.compile("(?is)select\\b(?!.*\\(\\s*(insert|update|merge|delete)\\b)");
+    /** The SQLSTATE "connection failure", after which a pool evicts the connection. */
+    private static final String CONNECTION_FAILURE = "08006";
+
+    private final SimulatedRun run;
+    private final Supervisor client;
+    private final Connection connection;
+    private final HookedProcess opener = callingProcess();
+    private final ServerThread thread = new ServerThread();
+    private boolean hasUncommittedWrites;
+
+    JdbcSession(SimulatedRun run, Supervisor client, Connection connection) {
+        this.run = run;
+        this.client = client;
+        this.connection = connection;
+    }
+
+    private static HookedProcess callingProcess() {
+        return Objects.requireNonNull(Baton.current()).process();
+    }
+
+    Supervisor client() {
+        return client;
+    }
+
+    ServerThread thread() {
+        return thread;
+    }
+
+    boolean hasUncommittedWrites() {
+        return hasUncommittedWrites;
+    }
+
+    /** Sends a statement to the server, and waits for its response. */
+    @Nullable Object execute(String sql, Callable<@Nullable Object> statement) throws SQLException {
+        requireUsable();
+        boolean endsTransaction = sql.equalsIgnoreCase(COMMIT) || sql.equalsIgnoreCase(ROLLBACK);
+        boolean writes = !endsTransaction && !READ.matcher(sql).lookingAt();
+        boolean commits = writes ? connection.getAutoCommit() : hasUncommittedWrites && sql.equalsIgnoreCase(COMMIT);
+        Kind kind = endsTransaction && !hasUncommittedWrites ? Kind.DETAIL : Kind.STEP;
+        if (commits) {
+            client.onMoment(Moment.BEFORE_DATABASE_COMMIT);
+        }
+        run.sleep(ONE_WAY_NANOS);
+        Object result = call(() -> {
+            client.note(kind, "SQL " + sql, null);
+            hasUncommittedWrites = !endsTransaction && !commits && (hasUncommittedWrites || writes);
+            try {
+                return statement.call();
+            } catch (SQLException e) {
+                client.note(Kind.STEP, "gets SQLSTATE " + e.getSQLState() + ": " + e.getMessage(), null);
+                throw e;
+            }
+        });
+        client.onMoment(Moment.AFTER_STATEMENT);
+        boolean isResponseLost = commits && client.onMoment(Moment.AFTER_DATABASE_COMMIT);
+        run.sleep(ONE_WAY_NANOS);
+        if (isResponseLost) {
+            client.note(Kind.TURNING_POINT, "loses the response to its database commit, and the connection", null);
+            run.onFault(0);
+            close();
+            throw new SQLNonTransientConnectionException("Connection reset", CONNECTION_FAILURE);
+        }
+        return result;
+    }
+
+    /** Runs a method of the driver on the server. */
+    @Nullable Object call(Callable<@Nullable Object> method) throws SQLException {
+        requireUsable();
+        return thread.<@Nullable Object>call(method);
+    }
+
+    private void requireUsable() throws SQLException {
+        if (client.role() == Role.TEST && callingProcess() != opener) {
+            throw callingProcess().reject("uses a JDBC connection of the test",
+                    "open it in the process, so that a crash rolls it back");
+        }
+        if (thread.isShutDown()) {
+            throw new SQLNonTransientConnectionException("The connection is closed", CONNECTION_FAILURE);
+        }
+    }
+
+    /** Disconnects, and waits until the server has released the locks. */
+    void close() {
+        if (!thread.isShutDown()) {
+            thread.call(Executors.callable(this::rollBackAndClose));
+            disconnect();
+        }
+    }
+
+    /** The server notices the end of a connection after its current statement. */
+    void disconnect() {
+        if (!thread.isShutDown()) {
+            thread.shutDown(this::rollBackAndClose);
+        }
+    }
+
+    /** JDBC leaves it to the driver whether a close commits. */
+    private void rollBackAndClose() {
+        try (connection) {
+            if (!connection.isClosed() && !connection.getAutoCommit()) {
+                connection.rollback();
+                if (hasUncommittedWrites) {
+                    client.note(Kind.TURNING_POINT, "is disconnected, so the database rolls back its writes", null);
+                }
+            }
+        } catch (SQLException e) {
+            client.note(Kind.TURNING_POINT, "the database cannot close its connection: " + e, null);
+        }
+    }
+}
