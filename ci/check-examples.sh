@@ -5,7 +5,7 @@
 #
 #   faulty    each faulty example fails within its 100 seeds, for its own reason
 #   hashes    20 seeds of plain clients, transactions, Spring and Streams repeat in a fresh JVM, in the opposite order
-#   tools     Mockito and JaCoCo work beside the agent, and the defaults of Spring and Streams are rejected
+#   tools     Mockito and JaCoCo work beside the agent, libraries get files and sockets, and escapes are rejected
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh

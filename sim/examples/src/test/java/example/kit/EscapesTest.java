@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The defaults of Kafka Streams and Spring Boot leave the simulation. One sentence says so, and names the remedy. */
+/** Some settings of Kafka Streams and Spring Boot leave the simulation. One sentence names the remedy. */
 @Tag("simulated")
 @Tag("kit")
 class EscapesTest {
@@ -23,13 +23,14 @@ class EscapesTest {
     }
 
     @Test
-    void rocksDbIsRejected() {
+    void aStateDirectoryOfTheRealMachineIsRejected() {
         String sentence = firstLineOfFailure(sim -> sim
-                .process("app", () -> ViewCounter.start(Map.of("bootstrap.servers", sim.bootstrapServers())))
+                .process("app", () -> ViewCounter.start(Map.of("bootstrap.servers", sim.bootstrapServers(),
+                        "state.dir", "/var/lib/counter")))
                 .awaitExit());
 
         assertThat(sentence).contains("In process app, example.streams.ViewCounter.start(",
-                "replace RocksDB by in-memory stores");
+                "writes to /var/lib/counter", "java.io.tmpdir");
     }
 
     @Test

@@ -12,7 +12,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.StreamsConfig;
-import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers;
 import org.junit.jupiter.api.Tag;
 
 /** With Kafka Streams' default guarantee, a restored count includes records that are then processed again. */
@@ -40,11 +39,9 @@ class ViewCounterTest {
 
     private void everyViewCountsOnce(Simulation sim, String guarantee, Map<String, Object> groupSettings) {
         var settings = new HashMap<>(groupSettings);
-        // The simulation has no files, so stores in memory replace RocksDB.
-        settings.putAll(Map.of("bootstrap.servers", sim.bootstrapServers(), "processing.guarantee", guarantee,
-                "dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class));
+        settings.putAll(Map.of("bootstrap.servers", sim.bootstrapServers(), "processing.guarantee", guarantee));
         var first = sim.process("counter-1", () -> ViewCounter.start(settings));
-        var second = sim.process("counter-2", () -> ViewCounter.start(settings));
+        var second = sim.process("counter-2", () -> ViewCounter.start(settings)).allowDiskLoss();
         sim.feed(30, ofSeconds(10), i -> new ProducerRecord<>("views", "page-" + i % 6, "view-" + i));
 
         sim.injectFaults(ofSeconds(10), first, second);

@@ -49,6 +49,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     private final NodeControl control;
     private final SimulatedJvm.Main main;
     private final ProcessObserver observer;
+    private final ProcessFiles files;
     private final Timer nextTurn;
     private final long seed;
     private final List<SimulatedThread> threads = new ArrayList<>();
@@ -63,7 +64,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     private boolean hasExited;
 
     JavaProcess(SimWorld world, Scheduler scheduler, ShardEnv env, NodeControl control, SimulatedJvm.Main main,
-            ProcessObserver observer) {
+            ProcessObserver observer, Directories directories) {
         this.world = world;
         this.machine = Objects.requireNonNull(world.running());
         this.incarnation = machine.incarnation();
@@ -72,6 +73,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         this.control = control;
         this.main = main;
         this.observer = observer;
+        this.files = new ProcessFiles(directories, machine.name());
         this.nextTurn = env.timers().create("busy", () -> {});
         this.seed = env.random().nextLong();
     }
@@ -191,6 +193,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
             while (hooks.stream().anyMatch(Thread::isAlive)) {
                 SimulatedThread.current().yieldTurn();
             }
+            files.onExit();
             hasExited = true;
             if (status == 0) {
                 control.stopped();
@@ -279,6 +282,11 @@ final class JavaProcess implements ShardProgram, HookedProcess {
             singletons.put(type.getName(), instance);
         }
         return type.cast(instance);
+    }
+
+    @Override
+    public ProcessFiles files() {
+        return files;
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class SimulatedJvm implements AutoCloseable {
 
     private final SimWorld world;
     private final Scheduler scheduler = new Scheduler();
+    private final Directories directories = new Directories();
     private final List<JavaProcess> processes = new ArrayList<>();
     private final Deque<Runnable> calls = new ArrayDeque<>();
     private final List<String> addedProperties = new ArrayList<>();
@@ -93,7 +94,7 @@ public final class SimulatedJvm implements AutoCloseable {
      */
     public NodeProgram program(Main main, ProcessObserver observer) {
         return (env, control) -> {
-            JavaProcess process = new JavaProcess(world, scheduler, env, control, main, observer);
+            JavaProcess process = new JavaProcess(world, scheduler, env, control, main, observer, directories);
             processes.add(process);
             return process;
         };
@@ -105,8 +106,14 @@ public final class SimulatedJvm implements AutoCloseable {
                 JavaProcess ended = processes.remove(i);
                 scheduler.kill(ended.threads());
                 ended.observer().onEnded();
+                ended.files().release();
             }
         }
+    }
+
+    /** Deletes the directory of a machine whose process has ended in an earlier event. */
+    public void eraseFiles(String machine) {
+        directories.erase(machine);
     }
 
     /** Whether the calling thread belongs to a process of this run. */
@@ -156,7 +163,9 @@ public final class SimulatedJvm implements AutoCloseable {
     public void close() {
         try {
             scheduler.killAll();
+            processes.forEach(process -> process.files().release());
         } finally {
+            directories.eraseAll();
             addedProperties.forEach(System::clearProperty);
             StaticFields.afterRun();
             Baton.setDriver(null);

@@ -141,7 +141,8 @@ final class RandomFaults {
         LongSupplier pastSession = () -> Nanos.ofMillis(victim.sessionTimeoutMs() + MAX_DOWN_MS / 2) + shortNanos;
         long outageNanos = random.nextInt(LONG_OUTAGE_ODDS) == 0 ? Nanos.ofMillis(LONG_OUTAGE_MS) : shortNanos;
         Choice crash = new Choice("crash " + name, new Effect(() -> victim.crash(shortNanos), true));
-        List<Choice> choices = List.of(crash, crash, crash,
+        Choice diskLoss = new Choice("lose the disk of " + name, new Effect(() -> victim.loseDisk(shortNanos), true));
+        List<Choice> choices = List.of(crash, crash, victim.allowsDiskLoss() ? diskLoss : crash,
                 new Choice("pause " + name + " for " + Durations.text(shortNanos), () -> victim.pause(shortNanos)),
                 new Choice("pause " + name + " past its session", () -> victim.pause(pastSession.getAsLong())),
                 new Choice("isolate " + name + " for " + Durations.text(outageNanos),

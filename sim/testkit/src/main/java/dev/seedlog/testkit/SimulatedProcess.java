@@ -12,6 +12,8 @@ import java.util.Objects;
  * finally} block begins with {@code unlock()}. Objects that the test has created survive it, so they can stand for a
  * database.
  *
+ * <p>Its {@code java.io.tmpdir} is a directory of its own, which is empty at first and survives a crash.
+ *
  * <p>A fault at a {@link Moment} happens later, while the test waits. The test fails if that moment never comes.
  */
 public final class SimulatedProcess {
@@ -45,6 +47,16 @@ public final class SimulatedProcess {
     /** Crashes it at the next such moment. It restarts after a second. */
     public SimulatedProcess crashAt(Moment moment) {
         return apply(moment, new Effect(this::crashBriefly, true));
+    }
+
+    /** Crashes it now, as when its machine is replaced. It restarts after a second, with an empty directory. */
+    public SimulatedProcess loseDisk() {
+        return apply(() -> supervisor.loseDisk(Supervisor.RESTART_NANOS));
+    }
+
+    /** Lets a third of its random crashes {@linkplain #loseDisk lose its disk}. */
+    public SimulatedProcess allowDiskLoss() {
+        return apply(supervisor::allowDiskLoss);
     }
 
     /** Freezes all of its threads for a time, as a long garbage collection does. This does not wait. */

@@ -48,6 +48,8 @@ final class Supervisor {
     private final List<Trigger> triggers = new ArrayList<>();
     private int sessionTimeoutMs = DEFAULT_SESSION_MS;
     private boolean isHeldDown;
+    private boolean allowsDiskLoss;
+    private boolean isDiskLost;
     private long resumeNanos;
     private int failures;
     private long lastFailureNanos;
@@ -101,6 +103,10 @@ final class Supervisor {
     void start() {
         isHeldDown = false;
         if (!isRunning()) {
+            if (isDiskLost) {
+                isDiskLost = false;
+                run.jvm().eraseFiles(name);
+            }
             machine.start(1, program);
         }
     }
@@ -122,6 +128,20 @@ final class Supervisor {
             machine.kill();
             restartIn(downNanos);
         }
+    }
+
+    void loseDisk(long downNanos) {
+        crash(downNanos);
+        isDiskLost = true;
+        note(Kind.TURNING_POINT, "loses its disk", null);
+    }
+
+    void allowDiskLoss() {
+        allowsDiskLoss = true;
+    }
+
+    boolean allowsDiskLoss() {
+        return allowsDiskLoss;
     }
 
     private void restartIn(long nanos) {

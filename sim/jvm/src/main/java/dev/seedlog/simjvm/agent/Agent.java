@@ -20,7 +20,7 @@ public final class Agent {
     /** This class must not use them, or the application's class loader would define them. */
     private static final List<String> HOOK_CLASSES = List.of("Hook", "Hook$At", "HookedThread", "HookedProcess",
             "ProcessKilled", "Baton", "NativeThreads", "StaticFields", "StaticFields$Counter", "ThreadHooks",
-            "ValueHooks", "ProcessHooks",
+            "ValueHooks", "ProcessHooks", "HookedFiles", "FileHooks",
             "EscapeHooks", "LogHooks", "MethodTypeHooks");
     private static final List<String> OPENED_PACKAGES =
             List.of("jdk.internal.misc", "java.lang", "java.util.concurrent.locks");

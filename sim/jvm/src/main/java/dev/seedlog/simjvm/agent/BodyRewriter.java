@@ -11,11 +11,15 @@ final class BodyRewriter extends MethodVisitor {
 
     private final HookTable.Entry entry;
     private final Type returnType;
+    private final Type[] parameters;
+    private final boolean isStatic;
 
-    BodyRewriter(MethodVisitor next, HookTable.Entry entry, Type returnType) {
+    BodyRewriter(MethodVisitor next, HookTable.Entry entry, String descriptor, boolean isStatic) {
         super(Opcodes.ASM9, next);
         this.entry = entry;
-        this.returnType = returnType;
+        this.returnType = Type.getReturnType(descriptor);
+        this.parameters = Type.getArgumentTypes(descriptor);
+        this.isStatic = isStatic;
     }
 
     static boolean isReturn(int opcode) {
@@ -27,6 +31,8 @@ final class BodyRewriter extends MethodVisitor {
         super.visitCode();
         if (entry.at() == At.ENTRY) {
             entry.hook().writeWithParameters(mv);
+        } else if (entry.at() == At.ARGUMENT) {
+            filterArgument();
         } else if (entry.at() == At.BODY) {
             Label original = new Label();
             entry.guard().writeWithParameters(mv);
@@ -37,6 +43,19 @@ final class BodyRewriter extends MethodVisitor {
             super.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
             // The original code may begin with a frame, and an instruction has at most one.
             super.visitInsn(Opcodes.NOP);
+        }
+    }
+
+    private void filterArgument() {
+        int slot = isStatic ? 0 : 1;
+        for (Type parameter : parameters) {
+            if (parameter.equals(Type.getReturnType(entry.hook().descriptor()))) {
+                super.visitVarInsn(parameter.getOpcode(Opcodes.ILOAD), slot);
+                entry.hook().write(mv);
+                super.visitVarInsn(parameter.getOpcode(Opcodes.ISTORE), slot);
+                return;
+            }
+            slot += parameter.getSize();
         }
     }
 

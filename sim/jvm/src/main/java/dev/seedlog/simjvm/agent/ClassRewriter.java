@@ -90,7 +90,7 @@ final class ClassRewriter extends ClassVisitor {
             code = new JdbcRewriter(code);
         }
         HookTable.Entry entry = hooks.ofBody(className, name, descriptor);
-        return entry == null ? code : new BodyRewriter(code, entry, Type.getReturnType(descriptor));
+        return entry == null ? code : new BodyRewriter(code, entry, descriptor, (access & Opcodes.ACC_STATIC) != 0);
     }
 
     /** The JVM would enter the monitor of a synchronized method before any hook runs. */

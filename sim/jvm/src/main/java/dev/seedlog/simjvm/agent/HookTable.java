@@ -1,6 +1,7 @@
 package dev.seedlog.simjvm.agent;
 
 import dev.seedlog.simjvm.hook.EscapeHooks;
+import dev.seedlog.simjvm.hook.FileHooks;
 import dev.seedlog.simjvm.hook.Hook;
 import dev.seedlog.simjvm.hook.Hook.At;
 import dev.seedlog.simjvm.hook.LogHooks;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class HookTable {
 
     private static final List<Class<?>> HOOK_CLASSES = List.of(ThreadHooks.class, ValueHooks.class, ProcessHooks.class,
-            EscapeHooks.class, LogHooks.class, MethodTypeHooks.class);
+            EscapeHooks.class, FileHooks.class, LogHooks.class, MethodTypeHooks.class);
 
     /** The hook of one member. */
     record Entry(String member, At at, StaticCall hook, StaticCall guard) {

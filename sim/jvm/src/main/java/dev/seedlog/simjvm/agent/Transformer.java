@@ -1,5 +1,6 @@
 package dev.seedlog.simjvm.agent;
 
+import dev.seedlog.simjvm.hook.FileHooks;
 import dev.seedlog.simjvm.hook.LogHooks;
 import dev.seedlog.simjvm.hook.MethodTypeHooks;
 import dev.seedlog.simjvm.hook.NativeThreads;
@@ -16,10 +17,10 @@ import org.objectweb.asm.Type;
 /** Rewrites some classes of the JDK in place, and those of the application and its libraries when they are loaded. */
 final class Transformer implements ClassFileTransformer {
 
-    /** The static fields of these would otherwise keep the pool of the first process that uses them. */
+    /** The static fields of these would otherwise keep the pool or the directory of the first process. */
     private static final List<String> INITIALIZED_EARLY = List.of("java.util.concurrent.CompletableFuture",
             "java.util.concurrent.ForkJoinPool", "java.util.concurrent.SubmissionPublisher",
-            "java.util.stream.AbstractTask");
+            "java.util.stream.AbstractTask", "java.io.File$TempDirectory", "java.nio.file.TempFileHelper");
 
     private final HookTable hooks = new HookTable();
 
@@ -40,6 +41,7 @@ final class Transformer implements ClassFileTransformer {
         NativeThreads.unpark(Thread.currentThread());
         NativeThreads.park(false, 1);
         ClassRewriter.rewrite(Agent.classFile("java/lang/Thread"), Treatment.APPLICATION, transformer.hooks);
+        FileHooks.markTemporaryDirectory();
         LogHooks.filterLoggers(logger -> NodeLogger.wrap(logger));
 
         jvm.addTransformer(transformer, true);

@@ -17,7 +17,8 @@ enum Treatment {
             {"java/util/concurrent/ConcurrentHashMap", "java/util/concurrent/atomic/"};
     private static final String[] JDK_WITH_CALLS = {"java/util/concurrent/locks/", "java/util/Date", "java/time/Clock",
         "java/util/GregorianCalendar", "sun/util/locale/provider/CalendarProviderImpl", "java/util/Random",
-        "java/util/SplittableRandom", "java/util/ImmutableCollections$", "java/lang/Throwable"};
+        "java/util/SplittableRandom", "java/util/ImmutableCollections$", "java/lang/Throwable",
+        "java/nio/file/TempFileHelper"};
     private static final String[] JDK_WITH_BLOCKS = {"java/util/concurrent/", "java/util/Timer"};
     /** Seedlog, its libraries, and the tools that run tests. */
     private static final String[] INFRASTRUCTURE = {"dev/seedlog/", "org/agrona/", "org/pcollections/",

@@ -18,6 +18,8 @@ public @interface Hook {
         BODY,
         /** The hook runs before the body. It may omit the last parameters. */
         ENTRY,
+        /** The hook gets the first argument of its type, if there is one, and returns it or another one. */
+        ARGUMENT,
         /** The hook runs before the method returns. It may have the receiver as its parameter. */
         EXIT,
         /** The hook gets the result of the method, and returns it or another one. */

@@ -26,6 +26,8 @@ public interface HookedProcess {
     /** Fails the run, because the caller does something that is not simulated. It does not return. */
     Error reject(String action, String remedy);
 
+    HookedFiles files();
+
     SelectorProvider selectorProvider();
 
     /** The address of a host, or for null that of the process. */

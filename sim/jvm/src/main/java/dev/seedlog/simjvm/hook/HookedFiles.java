@@ -1,0 +1,28 @@
+package dev.seedlog.simjvm.hook;
+
+import java.io.File;
+import java.nio.channels.FileLock;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Path;
+
+/** The files of a simulated process, as the hooks see them. */
+public interface HookedFiles {
+
+    /** The directory of its machine, which exists after this call. */
+    Path directory();
+
+    /** Whether a file is in that directory. */
+    boolean contains(Path file);
+
+    void deleteOnExit(File file);
+
+    void onLock(FileLock lock);
+
+    void onRocksDbOpened(AutoCloseable database);
+
+    /** Whether the end of any process of the run has closed this RocksDB. */
+    boolean isReleased(Object database);
+
+    /** The same entries in the order of their names. */
+    DirectoryStream<Path> sorted(DirectoryStream<Path> entries);
+}
