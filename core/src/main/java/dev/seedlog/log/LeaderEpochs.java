@@ -44,7 +44,11 @@ public final class LeaderEpochs {
             byte[] bytes = SmallFiles.read(context.disk(), path);
             List<EpochEntry> found = bytes == null || bytes.length == 0 ? null : decode(path, bytes);
             if (found != null && !checksum.test(checksum(found))) {
-                throw new CorruptFileException(path, "it does not match " + LogFileNames.SEGMENTS);
+                // A crash between the updates of the two files suffices.
+                LOGGER.info("{} does not match {}; rebuilding the leader epochs from the batches", path,
+                        LogFileNames.SEGMENTS);
+                context.probes().hit("log.epochs.corrupt");
+                return false;
             }
             if (found != null && (found.isEmpty() || found.get(0).startOffset() <= from)) {
                 entries.addAll(found);

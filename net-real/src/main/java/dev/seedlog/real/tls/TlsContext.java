@@ -112,7 +112,7 @@ public final class TlsContext {
         loaded = next;
         if (next.own().isExpired(new Date())) {
             LOG.warn("Listener {} uses the expired certificate {}", name, next.own());
-        } else {
+        } else if (!next.own().certificates().isEmpty()) {
             LOG.info("Listener {} uses the certificate {}", name, next.own());
         }
     }
