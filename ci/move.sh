@@ -134,7 +134,9 @@ for id in 1 2 3; do await_ready $id other; done
 bin/seedlog acl create -u alice -o all --prefixed --{topic,group,transactional-id}=workload- >/dev/null
 await_healthy
 
-bin/seedlog workload --bootstrap "$SEEDLOG_BOOTSTRAP_SERVER" --command-config "$work/alice.properties" --seed "$seed" \
+workload=(bin/seedlog workload)
+[[ $system != kafka ]] || workload+=(--kafka)
+"${workload[@]}" --bootstrap "$SEEDLOG_BOOTSTRAP_SERVER" --command-config "$work/alice.properties" --seed "$seed" \
     --for 12m --stop-file "$work/stop" --history "$work/history.edn" >"$work/verdict" 2>"$work/clients.log" &
 clients=$!
 sleep $((3 * STEP_SECONDS))
@@ -155,5 +157,6 @@ bin/seedlog check "$work/history.edn"
 grep -q ':type :ok.*:commit-from' "$work/history.edn" || fail "no transaction was committed"
 grep -qE '^__consumer_offsets [0-9]+ [1-9]' "$work"/?/data-?/cleaner-offset-checkpoint || fail "no cleaner has run"
 ! grep -A 3 'Error due to' "$work"/?/out || fail "a thread of Kafka has died"
+! grep -E 'is corrupt|as incomplete' "$work"/?/{out,err} || fail "a node has logged a false alarm"
 cat "$work/verdict"
 echo "three nodes went from $system $version to this Seedlog and back"

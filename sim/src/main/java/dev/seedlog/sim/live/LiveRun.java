@@ -68,8 +68,14 @@ public final class LiveRun implements NodeProgram {
      * @param batches the approximate number of batches
      * @param prefix the prefix of topics and groups, unique for the run
      * @param replicas the highest replication factor that the topics may have
+     * @param hasKafkaBrokers whether some brokers are Apache Kafka
      */
-    public record Plan(List<HostPort> bootstrap, long seed, long nanos, int batches, String prefix, int replicas) {
+    public record Plan(List<HostPort> bootstrap, long seed, long nanos, int batches, String prefix, int replicas,
+            boolean hasKafkaBrokers) {
+        /** A plan for Seedlog's brokers. */
+        public Plan(List<HostPort> bootstrap, long seed, long nanos, int batches, String prefix, int replicas) {
+            this(bootstrap, seed, nanos, batches, prefix, replicas, false);
+        }
 
         private WorkloadPlan draw() {
             WorkloadPlan work = draw("work");
@@ -166,7 +172,8 @@ public final class LiveRun implements NodeProgram {
             beganMillis = env.clock().epochMillis();
             recorder = new Recorder(() -> env.clock().nanoTime() - beganNanos, Extras.of("seed", plan.seed))
                     .withReplicas(plan.replicas);
-            this.workload = new Workload(plan.bootstrap, plan.draw(), recorder, CodecInstances.fastest());
+            this.workload = new Workload(plan.bootstrap, plan.draw(), recorder, CodecInstances.fastest())
+                    .withKafkaBrokers(plan.hasKafkaBrokers);
             if (plan.replicas > 1) {
                 workload.withStaleReads();
             }

@@ -53,6 +53,10 @@ final class WorkloadCommand implements Callable<Integer> {
             + " SASL. The names of all topics, groups and transactional ids begin with workload-.")
     private @Nullable Path clientProperties;
 
+    @Option(names = "--kafka", description = "Some brokers are Apache Kafka. Accepts records above the high"
+            + " watermark that a response states, and uses no setting that Kafka 3.9 lacks.")
+    private boolean hasKafkaBrokers;
+
     @Option(names = "--history", paramLabel = "FILE", description = "Writes the clients' operations.")
     private @Nullable Path historyFile;
 
@@ -81,7 +85,8 @@ final class WorkloadCommand implements Callable<Integer> {
             long seconds = requireNonNull(choice.limit()).toSeconds();
             plan = new LiveRun.Plan(brokers(), choice.first(), choice.limit().toNanos(),
                     Math.toIntExact(seconds * LiveClients.BATCHES_PER_SECOND),
-                    "workload-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-", REPLICAS);
+                    "workload-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-", REPLICAS,
+                    hasKafkaBrokers);
             AgronaAccess.verify();
         } catch (IllegalArgumentException | IllegalStateException | ArithmeticException | ConfigException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());

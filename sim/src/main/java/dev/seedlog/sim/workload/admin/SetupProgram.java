@@ -18,6 +18,8 @@ import dev.seedlog.sim.workload.history.RegisterOp;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +71,12 @@ public final class SetupProgram implements NodeProgram {
         }
 
         private void create(TopicPlan topic, RegisterOp write) {
-            admin.call(TopicCalls.create(topic.name(), topic.partitions(), topic.replicas(), topic.configs()),
+            Map<String, String> configs = new LinkedHashMap<>(topic.configs());
+            if (workload().hasKafkaBrokers()) {
+                // Kafka has this setting only since 4.1.
+                configs.remove("internal.segment.bytes");
+            }
+            admin.call(TopicCalls.create(topic.name(), topic.partitions(), topic.replicas(), configs),
                     new Created(topic, write, env().timers().create("create again", () -> create(topic, write))));
         }
 

@@ -22,6 +22,7 @@ public final class Workload {
     private final ClusterWork clusterWork = new ClusterWork();
     private final List<Supplier<@Nullable String>> awaited = new ArrayList<>();
     private boolean staleReads;
+    private boolean hasKafkaBrokers;
     private boolean topicsCreated;
     private boolean ending;
     private long nextNumber;
@@ -49,6 +50,16 @@ public final class Workload {
     /** Whether a broker may return an outdated configuration. */
     public boolean staleReads() {
         return staleReads;
+    }
+
+    /** Declares whether some brokers run Kafka's code. Simulated ones that imitate Kafka do not. */
+    public Workload withKafkaBrokers(boolean isSo) {
+        hasKafkaBrokers = isSo;
+        return this;
+    }
+
+    public boolean hasKafkaBrokers() {
+        return hasKafkaBrokers;
     }
 
     /** The bootstrap servers. */

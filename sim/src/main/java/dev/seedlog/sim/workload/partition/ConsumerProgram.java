@@ -226,8 +226,9 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
             Polled shown = records.take(recorder().key(partition, requireFetcher().topicId(partition)));
             consumed.add(partition, position, shown);
             requirePolls().polled(shown, position, nextPosition, false);
-            // The position of a new leader may be above the high watermark; records may not.
-            if (nextPosition > highWatermark && shown.size() > 0) {
+            // The position of a new leader may be above the high watermark; records may not. Kafka responds
+            // with the high watermark from before its read (Partition.readRecords), which may have risen since.
+            if (nextPosition > highWatermark && shown.size() > 0 && !workload().hasKafkaBrokers()) {
                 recorder().broken("above-high-watermark", Scope.of(partition),
                         partition + " shows records up to " + nextPosition
                                 + ", and its high watermark is " + highWatermark);
