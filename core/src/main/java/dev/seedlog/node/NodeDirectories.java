@@ -125,7 +125,7 @@ final class NodeDirectories implements LogDirectory.Listener {
                 && DirectoryIdentity.isOfZooKeeper(env.disk(), path)) {
             throw new IllegalStateException("log directory " + path + " belongs to a Kafka broker with ZooKeeper, and"
                     + " Seedlog only has KRaft. Node " + config.nodeId() + " keeps all files. Migrate the cluster with"
-                    + " Kafka 3.9 first, or use another directory; see specs/guides/upgrade.md, \"From ZooKeeper\"");
+                    + " Kafka 3.9 first, or use another directory; see specs/guides/move.md, \"From ZooKeeper\"");
         }
     }
 
