@@ -103,7 +103,8 @@ public final class AssignReplicasToDirsHandler {
             TopicImage topic = image.topics().topic(log.topicId());
             PartitionImage partition = topic == null ? null : topic.partition(log.partition());
             if (partition != null && partition.replicas().containsInt(broker)) {
-                var logEnd = new ReplicaLogEnd(log.leaderEpoch(), log.lastEpoch(), log.endOffset(), 0, new TreeMap<>());
+                var logEnd = new ReplicaLogEnd(log.leaderEpoch(), log.lastEpoch(), log.endOffset(),
+                        log.highWatermark(), new TreeMap<>());
                 Optional.ofNullable(recover(requireNonNull(topic), log.partition(), broker, logEnd))
                         .ifPresent(records::add);
             }

@@ -1,7 +1,23 @@
 package dev.seedlog.machine;
 
+import java.util.function.Consumer;
+
 /** Receives the response to a command, once. */
 public interface Reply<A> {
+    /** A reply that calls one of two functions. */
+    static <A> Reply<A> of(Consumer<A> onResponse, Consumer<Rejection> onRejection) {
+        return new Reply<>() {
+            @Override
+            public void respond(A response) {
+                onResponse.accept(response);
+            }
+
+            @Override
+            public void reject(Rejection rejection) {
+                onRejection.accept(rejection);
+            }
+        };
+    }
 
     /** The decision is committed. */
     void respond(A response);

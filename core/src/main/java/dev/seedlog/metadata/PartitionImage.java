@@ -113,6 +113,14 @@ public record PartitionImage(ReplicaAssignment assignment, IntList isr, IntList 
         return isInSyncOrEligible(broker) || lastKnownElr.containsInt(broker);
     }
 
+    /** The brokers among which the next election chooses, unless it is unclean: the ISR, the ELR or the last leader. */
+    public IntList nextLeaders() {
+        if (!isr.isEmpty()) {
+            return isr;
+        }
+        return elr.isEmpty() ? lastKnownElr : elr;
+    }
+
     /** Whether a broker's replica has fewer records than it had. */
     public boolean isIncomplete(int broker) {
         return directoryOf(broker).equals(DirectoryIds.INCOMPLETE);

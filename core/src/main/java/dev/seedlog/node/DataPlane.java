@@ -16,10 +16,12 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.record.Codecs;
+import dev.seedlog.replica.BrokerSideRecovery;
 import dev.seedlog.replica.DirectoryMoves;
 import dev.seedlog.replica.LogDirectories;
 import dev.seedlog.replica.LogsRecovery;
 import dev.seedlog.replica.PartitionOwners;
+import dev.seedlog.replica.PeerLogs;
 import dev.seedlog.replica.Replica;
 import dev.seedlog.replica.ReplicaMetrics;
 import dev.seedlog.replica.ReplicaTiers;
@@ -55,6 +57,7 @@ final class DataPlane {
     private final BrokerConnections brokers;
     private final TransactionVerifier verifier;
     private final KafkaLogEnds kafkaLogEnds;
+    private final BrokerSideRecovery brokerSideRecovery;
 
     DataPlane(ShardEnv env, NodeConfig config, List<? extends LogStore> directories, MetadataView metadata,
             Codecs codecs, ShardControllerRequests controller, RejectedLogins rejectedLogins, Runnable onRecovered) {
@@ -88,7 +91,10 @@ final class DataPlane {
         brokers = new BrokerConnections(toBrokers, config.nodeId(), config.interBrokerListenerName().orElseThrow(),
                 metadata);
         verifier = new TransactionVerifier(env, brokers, metadata, config.config());
-        kafkaLogEnds = new KafkaLogEnds(env, config.nodeId(), metadata, brokers, controller);
+        PeerLogs peers = LogEndQuery.through(brokers);
+        kafkaLogEnds = new KafkaLogEnds(env, config.nodeId(), metadata, peers, controller);
+        brokerSideRecovery =
+                new BrokerSideRecovery(env, config.nodeId(), metadata, replicas, replication.directories(), peers);
     }
 
     /** An estimate of the memory that the replicas and their producer ids take. */
@@ -130,6 +136,7 @@ final class DataPlane {
         throttles.start(image);
         replicas.start(image);
         tasks.start();
+        brokerSideRecovery.schedule();
         kafkaLogEnds.schedule();
     }
 
@@ -141,8 +148,9 @@ final class DataPlane {
         throttles.apply(image, delta);
         replicas.apply(image, delta);
         tiers.onMetadata(delta);
-        if (!delta.partitions().isEmpty() || !delta.brokers().isEmpty()) {
+        if (!delta.partitions().isEmpty() || delta.before().cluster() != image.cluster()) {
             kafkaLogEnds.schedule();
+            brokerSideRecovery.schedule();
         }
     }
 
@@ -204,6 +212,7 @@ final class DataPlane {
         tiers.stop();
         replicas.stop();
         kafkaLogEnds.stop();
+        brokerSideRecovery.stop();
         brokers.close();
     }
 

@@ -73,7 +73,7 @@ class UncleanRecoveryTest {
         report(0, 4, 10);
         report(1, 4, 20);
         var ofKafka = new KafkaLogEndsField(2, cluster.image().cluster().brokerEpoch(2),
-                List.of(new KafkaLogEndsField.Entry(topic, 0, partition().leaderEpoch(), 4, 50)));
+                List.of(new KafkaLogEndsField.Entry(topic, 0, partition().leaderEpoch(), 4, 50, 0)));
 
         cluster.respond(AssignReplicasToDirsHandler.CALL, AssignReplicasToDirsRequest.builder().brokerId(0)
                 .brokerEpoch(cluster.image().cluster().brokerEpoch(0)).unknownTaggedFields(Extension.fields(ofKafka))

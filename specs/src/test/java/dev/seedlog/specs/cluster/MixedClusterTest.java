@@ -3,13 +3,17 @@ package dev.seedlog.specs.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.Batches;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ApiVersionsRequest;
 import dev.seedlog.wire.message.ApiVersionsResponse;
@@ -140,6 +144,62 @@ class MixedClusterTest {
 
         cluster.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
         cluster.awaitLeader("wide", 0, 3);
+    }
+
+    @Test
+    void anIncompleteReplicaLeadsUnderKafkasControllerIfNoOtherHasMore() {
+        startWithKafkaOn(CONTROLLER, 1);
+        cluster.allowDataLoss().node(2).stop();
+        topic.produceAll(1, 10);
+        cluster.node(1).stop();
+        loseLastSegments(1);
+        cluster.node(1).start();
+        cluster.runFor(Duration.ofSeconds(20));
+        assertTrue(partition().needsUncleanRecovery(), "broker 2 may have more");
+
+        cluster.node(2).start();
+        cluster.awaitLeader("orders", 0, 1);
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+    }
+
+    @Test
+    void anIncompleteReplicaTruncatesNoBetterLogUnderKafkasController() {
+        startWithKafkaOn(CONTROLLER, 1);
+        cluster.node(2).stop();
+        cluster.node(1).stop();
+        loseLastSegments(1);
+        cluster.node(1).start();
+        cluster.node(2).start();
+        cluster.runFor(Duration.ofSeconds(20));
+        assertFalse(partition().hasLeader());
+
+        cluster.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
+        assertBothHaveAllRecords();
+    }
+
+    /** The record with the highest timestamp is of the first leader epoch, and both logs end in a later one. */
+    @Test
+    void theLongerLogOfAKafkaBrokerWinsAlthoughItsTimestampsAreOutOfOrder() {
+        startWithKafkaOn(2, 1);
+        var late = Batches.at(1_000_000).keyed().records(1, 20);
+        assertEquals(ErrorCode.NONE, topic.produce(1, new BufferSlice(late, 0, late.capacity())));
+        cluster.node(1).restart();
+        cluster.awaitIsr("orders", 0, List.of(1, 2));
+        topic.produceAll(partition().leader(), 10);
+        cluster.node(2).stop();
+        cluster.node(1).stop();
+        loseLastSegments(1);
+        cluster.node(1).start();
+        cluster.awaitUntil("the logs must be compared", () -> partition().needsUncleanRecovery());
+
+        cluster.node(2).start();
+        cluster.awaitLeader("orders", 0, 2);
+    }
+
+    private void loseLastSegments(int broker) {
+        List<String> segments = replica(broker).names().stream().filter(name -> name.endsWith(".log")).toList();
+        segments.subList(segments.size() - 2, segments.size())
+                .forEach(name -> cluster.node(broker).disk().lose(LOG + "/" + name));
     }
 
     @Test

@@ -1,0 +1,139 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.env.ShardEnv;
+import dev.seedlog.env.Timer;
+import dev.seedlog.log.PartitionLog;
+import dev.seedlog.metadata.MetadataView;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.replica.PeerLogs.Leaderless;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets a leader from Kafka's controller for a partition whose last eligible replica is incomplete.
+ *
+ * <p>That controller compares no logs, and takes the replica for offline. So the replica's broker compares them. If no
+ * other log is better, it names the real directory in its report of the log end. Kafka reads only the directory, and
+ * Seedlog only the log end, so the report is right for both.
+ *
+ * <p>If another log is better, an election of this one would truncate it. Kafka has no request that elects a given
+ * replica, so the partition waits for an operator or a Seedlog controller.
+ */
+public final class BrokerSideRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerSideRecovery.class);
+    /** A Seedlog controller elects within this time. */
+    private static final long INTERVAL_NANOS = Nanos.ofSeconds(2);
+
+    private final ShardEnv env;
+    private final int brokerId;
+    private final MetadataView metadata;
+    private final Replicas replicas;
+    private final DirectoryReports reports;
+    private final PeerLogs peers;
+    private final Timer timer;
+    private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
+    /** The log ends that other brokers have revealed since the last round. */
+    private final Map<Leaderless, Map<Integer, ReplicaLogEnd>> revealed = new LinkedHashMap<>();
+    private final Set<Integer> askedBrokers = new TreeSet<>();
+
+    /** Recovers the partitions of a shard's replicas. */
+    public BrokerSideRecovery(ShardEnv env, int brokerId, MetadataView metadata, Replicas replicas,
+            DirectoryReports reports, PeerLogs peers) {
+        this.env = env;
+        this.brokerId = brokerId;
+        this.metadata = metadata;
+        this.replicas = replicas;
+        this.reports = reports;
+        this.peers = peers;
+        this.timer = env.timers().create("broker-side recovery", this::runRound);
+    }
+
+    /** Looks for waiting partitions soon, if a controller may be Kafka. */
+    public void schedule() {
+        if (!timer.armed() && metadata.image().cluster().controllers().values().stream()
+                .anyMatch(controller -> !controller.supported(SupportedFeatures.SEEDLOG).contains((short) 1))) {
+            timer.startIn(INTERVAL_NANOS);
+        }
+    }
+
+    /** Stops for good. */
+    public void stop() {
+        timer.stop();
+    }
+
+    private void runRound() {
+        Map<Integer, List<Leaderless>> questions = new TreeMap<>();
+        for (Replica replica : replicas.all()) {
+            PartitionImage partition = replica.metadata();
+            if (partition.hasLeader() || !partition.nextLeaders().containsInt(brokerId)) {
+                continue;
+            }
+            schedule();
+            PartitionLog log = replica.log();
+            if (log == null || log.isClosed() || !log.isOnline() || log.damage().isEndMissing()) {
+                continue;
+            }
+            if (partition.needsUncleanRecovery()) {
+                var key = new Leaderless(replica.name(), replica.topicId(), partition.leaderEpoch());
+                List<Integer> others = partition.replicas().stream()
+                        .filter(id -> id != brokerId && metadata.image().cluster().broker(id) != null).toList();
+                compare(replica, others, revealed.getOrDefault(key, Collections.emptyMap()));
+                others.forEach(id -> questions.computeIfAbsent(id, any -> new ArrayList<>()).add(key));
+            } else if (replica.assignedDirectory().equals(replicas.moves().directoryOf(replica))) {
+                // Kafka elects by the directory that a replica had before a report, so it takes a second one.
+                reports.assign(replica.id(), replica.assignedDirectory());
+            }
+        }
+        revealed.clear();
+        questions.forEach(this::ask);
+    }
+
+    private void ask(int peer, List<Leaderless> partitions) {
+        if (askedBrokers.add(peer)) {
+            peers.findEnds(peer, partitions, ends -> {
+                askedBrokers.remove(peer);
+                ends.forEach((key, end) -> revealed.computeIfAbsent(key, any -> new TreeMap<>()).put(peer, end));
+            });
+        }
+    }
+
+    private void compare(Replica replica, List<Integer> others, Map<Integer, ReplicaLogEnd> ends) {
+        if (!ends.keySet().containsAll(others)) {
+            return;
+        }
+        PartitionImage partition = replica.metadata();
+        ReplicaLogEnd own = LogEndReports.endOf(replica.requireLog(), partition.leaderEpoch());
+        Optional<Map.Entry<Integer, ReplicaLogEnd>> best = ends.entrySet().stream()
+                .filter(other -> isBetter(other.getValue(), partition.isIncomplete(other.getKey()), own))
+                .reduce((first, second) -> second.getValue().isAfter(first.getValue()) ? second : first);
+        if (best.isEmpty()) {
+            env.probes().hit("replica.recovery.own-log-is-best");
+            reports.repeatLogEnd(replica.id(), replicas.moves().directoryOf(replica), own);
+        } else {
+            env.probes().hit("replica.recovery.other-log-is-best");
+            warnings.add(env.clock().nanoTime(), "Partition " + replica.name() + ": offline, because broker " + brokerId
+                    + " has lost records that broker " + best.get().getKey() + " may have",
+                    ". Kafka's controller does not elect that broker by itself; see specs/guides/move.md,"
+                            + " \"A partition has no leader\"");
+        }
+    }
+
+    /** On a tie, a whole log with records is better, because this one may have a gap. */
+    private static boolean isBetter(ReplicaLogEnd other, boolean isIncomplete, ReplicaLogEnd own) {
+        return other.isAfter(own) || own.contradictsCommitted(other)
+                || !own.isAfter(other) && !isIncomplete && other.lastEpoch() >= 0;
+    }
+}

@@ -1,0 +1,31 @@
+package dev.seedlog.replica;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.ReplicaLogEnd;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Asks other brokers about their replicas of partitions without a leader. */
+@FunctionalInterface
+public interface PeerLogs {
+    /** A partition that has no leader in an epoch, so that its logs do not change. */
+    record Leaderless(TopicPartition name, Uuid topicId, int leaderEpoch) implements Comparable<Leaderless> {
+        private static final Comparator<Leaderless> ORDER = Comparator.comparing(Leaderless::name)
+                .thenComparing(Leaderless::topicId).thenComparingInt(Leaderless::leaderEpoch);
+
+        @Override
+        public int compareTo(Leaderless other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    /**
+     * Finds the ends of a broker's logs.
+     *
+     * @param done is called once, perhaps at once; partitions are absent if the broker has not revealed their ends
+     */
+    void findEnds(int brokerId, List<Leaderless> partitions, Consumer<Map<Leaderless, ReplicaLogEnd>> done);
+}
