@@ -43,6 +43,12 @@ public final class Frames {
                 .map(Frames::text).orElse("the JDK");
     }
 
+    /** The innermost class of the application or of a library on this thread's stack; empty without any. */
+    static String callingClass() {
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .filter(name -> !isPlatform(name)).findFirst().orElse(""));
+    }
+
     /** A stack without the simulator's frames, and without those that have called the application. */
     public static StackTraceElement[] withoutSimulator(StackTraceElement[] stack) {
         int outermost = IntStream.range(0, stack.length).filter(i -> isApplication(stack[i].getClassName())).max()

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -51,12 +50,11 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     private final ProcessObserver observer;
     private final ProcessFiles files;
     private final Timer nextTurn;
-    private final long seed;
+    private final RandomStreams random;
     private final List<SimulatedThread> threads = new ArrayList<>();
     private final List<Thread> shutdownHooks = new ArrayList<>();
     private final List<Object> pools = new ArrayList<>();
     private final Map<String, Object> singletons = new HashMap<>();
-    private final Map<String, SplittableRandom> streams = new HashMap<>();
     private int switchesInTurn;
     private @Nullable String uncaught;
     private Thread.@Nullable UncaughtExceptionHandler uncaughtHandler;
@@ -75,7 +73,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         this.observer = observer;
         this.files = new ProcessFiles(directories, machine.name());
         this.nextTurn = env.timers().create("busy", () -> {});
-        this.seed = env.random().nextLong();
+        this.random = new RandomStreams(env.random().nextLong(), env.clock()::nanoTime);
     }
 
     ShardEnv env() {
@@ -128,7 +126,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
 
     @Override
     public void endTurn() {
-        streams.clear();
+        random.beginTurn();
         switchesInTurn = 0;
         scheduler.runTurn(this);
         if (!isShuttingDown && threads.stream().allMatch(each -> each.thread().isDaemon())) {
@@ -152,17 +150,15 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         SimulatedThread chosen = null;
         int candidates = 0;
         for (SimulatedThread thread : threads) {
-            if (thread.canRun() && (++candidates == 1 || random("schedule").nextInt(candidates) == 0)) {
+            if (thread.canRun() && (++candidates == 1 || random.named("schedule").nextInt(candidates) == 0)) {
                 chosen = thread;
             }
         }
         return chosen;
     }
 
-    /** The streams are seeded in each turn, so a draw that a library makes once in a JVM does not shift later turns. */
-    SplittableRandom random(String stream) {
-        return streams.computeIfAbsent(stream, name -> new SplittableRandom(
-                new SplittableRandom(seed + name.hashCode()).nextLong() ^ env.clock().nanoTime()));
+    RandomStreams random() {
+        return random;
     }
 
     // ---- the end ----

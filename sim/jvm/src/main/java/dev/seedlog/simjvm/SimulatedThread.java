@@ -317,7 +317,7 @@ final class SimulatedThread implements HookedThread {
 
     @Override
     public long random(String stream) {
-        return (isInitializing() ? initializers.element() : process.random(stream)).nextLong();
+        return (isInitializing() ? initializers.element() : process.random().ofCaller(stream)).nextLong();
     }
 
     // ---- waits ----

@@ -111,8 +111,8 @@ final class ClientWatch implements ProcessObserver {
     public void onWrite(long connection, byte[] bytes) {
         Api api = bytes.length < Integer.BYTES + Short.BYTES ? null
                 : Api.forId(ByteBuffer.wrap(bytes).getShort(Integer.BYTES));
-        process.note(Kind.REQUEST, "sends " + (api == null ? "" : api.apiName() + ", ") + bytes.length
-                + " bytes, checksum " + Integer.toHexString(Arrays.hashCode(bytes)), null);
+        run.journal().addRequest(process.name(), "sends " + (api == null ? "" : api.apiName() + ", ") + bytes.length
+                + " bytes, checksum " + Integer.toHexString(Arrays.hashCode(bytes)), bytes);
         decode(connection, true, bytes);
     }
 

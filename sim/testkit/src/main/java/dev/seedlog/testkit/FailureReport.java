@@ -65,10 +65,9 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
 
     AssertionError ofDifference(Outcome first, Outcome second) {
         Outcome.Failure failure = first.failure() != null ? first.failure() : second.failure();
-        List<String> events = first.journal().firstDifference(second.journal());
         return error("Seed " + first.plan().seed() + " ran twice and differed, so some state outlives a run or comes "
                 + "from outside: look for a static field, a file or another thread."
-                + (events.isEmpty() ? "" : "\n  first run: " + events.get(0) + "\n  second run:" + events.get(1))
+                + Difference.between(first.journal(), second.journal())
                 + (failure == null ? "" : "\n  One of the runs failed: " + cut(failure.text(), MAX_REASON_CHARACTERS))
                 + howToRepeat(first) + writeLog(first) + "\n          " + writeLog(second, "-again.log"),
                 failure == null ? null : failure.thrown());

@@ -7,13 +7,11 @@ import dev.seedlog.sim.report.MemberNames;
 import dev.seedlog.sim.report.Note;
 import dev.seedlog.sim.report.TimedEvent;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The events of a run as the author of an application sees them. The oldest are dropped. */
@@ -21,6 +19,7 @@ final class Journal {
 
     private static final int MAX_ENTRIES = 100_000;
     private static final int MAX_CHARACTERS = 2_000;
+    private static final int MAX_REQUEST_BYTES = 16 << 20;
 
     /** The kinds of entries. */
     enum Kind {
@@ -34,8 +33,9 @@ final class Journal {
         TURNING_POINT
     }
 
-    /** An event, with the records that it concerns. Its text is only made for a report. */
-    record Entry(long nanos, String source, Kind kind, Supplier<String> text, @Nullable RecordRange records) {
+    /** An event, with the records or the request that it concerns. Its text is only made for a report. */
+    record Entry(long nanos, String source, Kind kind, Supplier<String> text, @Nullable RecordRange records,
+            byte @Nullable [] request) {
 
         Line line() {
             return new Line(nanos, source, text.get(), 1);
@@ -47,6 +47,7 @@ final class Journal {
     private final MemberNames memberNames;
     private final @Nullable RunRecording page;
     private final Deque<Entry> entries = new ArrayDeque<>();
+    private long requestBytes;
 
     Journal(LongSupplier nowNanos, CommittedRecords records, MemberNames memberNames, @Nullable RunRecording page) {
         this.nowNanos = nowNanos;
@@ -62,16 +63,23 @@ final class Journal {
     /** Adds an event of a process. */
     void add(String process, Kind kind, String text, @Nullable RecordRange about) {
         String kept = text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + " ...";
-        add(new Entry(nowNanos.getAsLong(), process, kind, () -> kept, about));
+        add(new Entry(nowNanos.getAsLong(), process, kind, () -> kept, about, null));
         if (page != null && kind.compareTo(Kind.STEP) >= 0) {
             page.addOfClient(new TimedEvent(nowNanos.getAsLong(), process,
                     new Note(about == null ? Subject.THIS_NODE : Subject.of(about.partition()), kept)));
         }
     }
 
+    /** Adds a request. The first ones of a run keep their bytes, for a {@link Difference}. */
+    void addRequest(String process, String text, byte[] bytes) {
+        requestBytes += bytes.length;
+        add(new Entry(nowNanos.getAsLong(), process, Kind.REQUEST, () -> text, null,
+                requestBytes <= MAX_REQUEST_BYTES ? bytes : null));
+    }
+
     /** Adds an event of a broker or a machine. */
     void add(TimedEvent timed, Kind kind) {
-        add(new Entry(timed.nanos(), timed.node(), kind, () -> memberNames.apply(timed.textWithSubject()), null));
+        add(new Entry(timed.nanos(), timed.node(), kind, () -> memberNames.apply(timed.textWithSubject()), null, null));
     }
 
     void onJoined(String memberId, String process) {
@@ -91,23 +99,5 @@ final class Journal {
 
     List<Line> lines() {
         return entries.stream().map(Entry::line).toList();
-    }
-
-    /**
-     * The first request that differs between two runs, or else the first other event: one line for each run. Log lines
-     * come second, because they may name threads or real durations. The list is empty if all are equal.
-     */
-    List<String> firstDifference(Journal other) {
-        List<String> ofRequests = firstDifference(other, Kind.REQUEST::equals);
-        return ofRequests.isEmpty() ? firstDifference(other, kind -> kind != Kind.DETAIL) : ofRequests;
-    }
-
-    private List<String> firstDifference(Journal other, Predicate<Kind> isCompared) {
-        Object[] own = entries(isCompared).stream().map(Entry::line).toArray();
-        Object[] others = other.entries(isCompared).stream().map(Entry::line).toArray();
-        int index = Arrays.mismatch(own, others);
-        return index < 0 ? List.of()
-                : Stream.of(own, others).map(lines -> index < lines.length ? lines[index].toString() : " ends")
-                        .toList();
     }
 }
