@@ -23,11 +23,10 @@ import java.util.function.Supplier;
 public final class SimulatedJvm implements AutoCloseable {
 
     /**
-     * Spring Boot's threads and hooks for the whole JVM would belong to the first process, and its logs are captured.
+     * Spring Boot's threads for the whole JVM would belong to the first process, and its logs are captured.
      */
     private static final Map<String, String> PROPERTIES = Map.of(
             "spring.backgroundpreinitializer.ignore", "true",
-            "spring.main.register-shutdown-hook", "false",
             "spring.main.banner-mode", "off",
             "org.springframework.boot.logging.LoggingSystem", "none");
     private static final Semaphore ONE_RUN = new Semaphore(1, true);

@@ -82,12 +82,14 @@ final class SimulatedRun implements DriverAccess {
     Outcome execute(SimulatedJvm.Main body) {
         try (SimulatedJvm opened = SimulatedJvm.open(world()); databases) {
             jvm = opened;
+            ClusterGuarantees guarantees = new ClusterGuarantees(cluster);
             startCluster();
             Outcome.Failure failure = drive(start(Timeline.TEST, Role.TEST, () -> {
                 body.run();
                 requireScriptedFaults();
                 hasPassed = true;
             }));
+            failure = guarantees.judge(failure);
             if (recording != null) {
                 recording.onEnd();
             }
@@ -101,9 +103,6 @@ final class SimulatedRun implements DriverAccess {
             recording.onStart(cluster);
         }
         cluster.oracle().observeRecords(journal.records());
-        // Applications delete records, as Kafka Streams does in its repartition topics.
-        cluster.servers().metadata().whenNewer((before, after) -> after.topics().byId().values()
-                .forEach(topic -> cluster.allowDeleteRecords(topic.name())));
         cluster.start();
         cluster.timeline().observe(this::onEvent);
     }
@@ -162,9 +161,7 @@ final class SimulatedRun implements DriverAccess {
         String reason = cause instanceof AssertionError && cause.getMessage() != null
                 ? cause.getMessage().strip().replaceAll(",\\R +", ", ")
                 : cause.toString();
-        String ofCluster = cluster.oracle().violations().stream().findFirst()
-                .map(violation -> "\n  The cluster itself has broken a guarantee: " + violation.what()).orElse("");
-        return new Outcome.Failure(failurePrefix + reason + ofCluster, cause, true);
+        return new Outcome.Failure(failurePrefix + reason, cause, true);
     }
 
     private void requireScriptedFaults() {

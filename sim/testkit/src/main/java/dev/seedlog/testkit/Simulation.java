@@ -116,9 +116,10 @@ public final class Simulation extends DrivenCluster {
         });
     }
 
-    /** Lets {@link #cutPower} destroy acknowledged records. Random faults still do not. */
+    /** Lets {@link #cutPower} or an unclean election destroy acknowledged records. Random faults still do not. */
     public void allowDataLoss() {
         allowsDataLoss = true;
+        run.cluster().allowDataLoss();
     }
 
     /** Lets virtual time pass. */

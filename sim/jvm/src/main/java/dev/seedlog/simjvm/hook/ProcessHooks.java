@@ -2,6 +2,7 @@ package dev.seedlog.simjvm.hook;
 
 import dev.seedlog.simjvm.hook.Hook.At;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Constructor;
 import java.net.InetAddress;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.Executor;
@@ -47,6 +48,24 @@ public final class ProcessHooks {
     @Hook(at = At.BODY, of = "java/lang/Runtime.removeShutdownHook", when = "isScheduled")
     public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
         return process().shutdownHooks().remove(hook);
+    }
+
+    /** A static registry adds its shutdown hook only once, and that hook would close the contexts of all processes. */
+    @Hook(at = At.READ, of = "org/springframework/boot/SpringApplication.shutdownHook")
+    public static Object shutdownRegistry(Object shared) {
+        return Baton.isScheduled() ? ownInstance(shared.getClass()) : shared;
+    }
+
+    private static <T> T ownInstance(Class<T> type) {
+        return process().singleton(type, () -> {
+            try {
+                Constructor<T> constructor = type.getDeclaredConstructor();
+                constructor.setAccessible(true);
+                return constructor.newInstance();
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot create a " + type.getName() + " for this process", e);
+            }
+        });
     }
 
     @Hook(at = At.BODY, of = "java/nio/channels/spi/SelectorProvider.provider")
