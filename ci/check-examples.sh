@@ -5,6 +5,7 @@
 #
 #   faulty    each faulty example fails within its 100 seeds, for its own reason
 #   hashes    20 seeds of plain clients, transactions, Spring and Streams repeat in a fresh JVM, in the opposite order
+#   jpa       10 seeds of Spring with HikariCP, Flyway and JPA pass, and repeat in the same way
 #   tools     Mockito and JaCoCo work beside the agent, libraries get files and sockets, and escapes are rejected
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -37,6 +38,7 @@ check_faulty() {
     expect_failure pipeline.PayoutsTest 'The input claim-.* has [0-9]+ outputs'
     expect_failure listener.ReceiptListenerTest 'no output in receipts' 'asks to commit .*\[payment-[0-9]+ at'
     expect_failure streams.ViewCounterTest 'but was: ([6-9]|[0-9]{2})L' 'polled views-.*\[page-. at'
+    expect_failure outbox.CheckoutTest 'no output in orders' 'SQL insert into orders .*cart-'
     expect_failure shipping.ShippingTest 'Found duplicate'
 }
 
@@ -53,6 +55,16 @@ check_hashes() {
     record_hashes 1..20
     record_hashes 20..1
     diff "$target/hashes-1..20.txt" "$target/hashes-20..1.txt" || fail "the same seeds have other hashes in a fresh JVM"
+}
+
+check_jpa() {
+    local seeds hashes=()
+    mkdir -p "$target"
+    for seeds in 1..10 10..1; do
+        simulate -Pjpa "-Dseedlog.seed=$seeds" | tee "$target/jpa.log"
+        hashes+=("$(sed -n 's/.* passed: seeds 10,.* hash //p' "$target/jpa.log")")
+    done
+    [[ -n ${hashes[0]} && ${hashes[0]} == "${hashes[1]}" ]] || fail "the same seeds have other hashes in a fresh JVM"
 }
 
 check_tools() {
@@ -75,6 +87,6 @@ if [[ ${1:-} == --jdk ]]; then
     shift 2
 fi
 for name in "${@:-}"; do
-    [[ $name =~ ^(faulty|hashes|tools)$ ]] || fail "there is no check '$name': name faulty, hashes or tools"
+    [[ $name =~ ^(faulty|hashes|jpa|tools)$ ]] || fail "there is no check '$name': name faulty, hashes, jpa or tools"
     "check_$name"
 done

@@ -19,6 +19,8 @@
     <!-- The simulated tests to run. Those with the tag "faulty" fail, and those with "kit" test Seedlog. -->
     <tags>simulated &amp; !faulty &amp; !kit</tags>
     <skipEmbedded>false</skipEmbedded>
+    <tests>src/test/java</tests>
+    <testClasses>target/test-classes</testClasses>
   </properties>
 
   <dependencyManagement>
@@ -55,6 +57,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.seedlog</groupId>
       <artifactId>seedlog-test</artifactId>
       <version>${seedlog.version}</version>
@@ -63,6 +70,8 @@
   </dependencies>
 
   <build>
+    <testSourceDirectory>${tests}</testSourceDirectory>
+    <testOutputDirectory>${testClasses}</testOutputDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -100,6 +109,24 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- On a common class path, Spring Boot would start JPA in all other examples. -->
+      <id>jpa</id>
+      <properties>
+        <tests>src/jpa/java</tests>
+        <testClasses>target/jpa-classes</testClasses>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-data-jpa</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-flyway</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- JaCoCo puts its own agent in front of the property argLine. The report is in target/site/jacoco. -->
       <id>coverage</id>
