@@ -6,7 +6,8 @@
 #   faulty    each faulty example fails within its 100 seeds, for its own reason
 #   hashes    20 seeds of plain clients, transactions, Spring and Streams repeat in a fresh JVM, in the opposite order
 #   jpa       10 seeds of Spring with HikariCP, Flyway and JPA pass, and repeat in the same way
-#   tools     Mockito and JaCoCo work beside the agent, libraries get files and sockets, and escapes are rejected
+#   tools     Mockito and JaCoCo work beside the agent, RocksDB survives a crash, and escapes are rejected
+#   web       10 seeds of HTTP calls to Spring Boot's Tomcat pass, and repeat in a fresh JVM
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
@@ -57,14 +58,23 @@ check_hashes() {
     diff "$target/hashes-1..20.txt" "$target/hashes-20..1.txt" || fail "the same seeds have other hashes in a fresh JVM"
 }
 
-check_jpa() {
+# repeat_profile PROFILE: ten seeds of its test have the same hashes in two JVMs
+repeat_profile() {
     local seeds hashes=()
     mkdir -p "$target"
     for seeds in 1..10 10..1; do
-        simulate -Pjpa "-Dseedlog.seed=$seeds" | tee "$target/jpa.log"
-        hashes+=("$(sed -n 's/.* passed: seeds 10,.* hash //p' "$target/jpa.log")")
+        simulate "-P$1" "-Dseedlog.seed=$seeds" | tee "$target/$1.log"
+        hashes+=("$(sed -n 's/.* passed: seeds 10,.* hash //p' "$target/$1.log")")
     done
     [[ -n ${hashes[0]} && ${hashes[0]} == "${hashes[1]}" ]] || fail "the same seeds have other hashes in a fresh JVM"
+}
+
+check_jpa() {
+    repeat_profile jpa
+}
+
+check_web() {
+    repeat_profile web
 }
 
 check_tools() {
@@ -87,6 +97,6 @@ if [[ ${1:-} == --jdk ]]; then
     shift 2
 fi
 for name in "${@:-}"; do
-    [[ $name =~ ^(faulty|hashes|jpa|tools)$ ]] || fail "there is no check '$name': name faulty, hashes, jpa or tools"
+    [[ $name =~ ^(faulty|hashes|jpa|tools|web)$ ]] || fail "there is no check '$name': see the head of $0"
     "check_$name"
 done

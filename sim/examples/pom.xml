@@ -110,6 +110,20 @@
 
   <profiles>
     <profile>
+      <!-- With Tomcat on the class path, the other Spring examples would start it, too. -->
+      <id>web</id>
+      <properties>
+        <tests>src/web/java</tests>
+        <testClasses>target/web-classes</testClasses>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-webmvc</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- On a common class path, Spring Boot would start JPA in all other examples. -->
       <id>jpa</id>
       <properties>

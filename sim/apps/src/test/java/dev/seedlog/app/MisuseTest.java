@@ -12,7 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -87,9 +89,12 @@ class MisuseTest {
     }
 
     @Test
-    void aBlockingSocketIsRejected() {
-        assertProcessFails(() -> new Socket("database", 5432).close(), HERE,
-                "opens a blocking socket to database:5432");
+    void aSocketThatLeavesTheSimulationIsRejected() {
+        assertProcessFails(() -> new Socket("database", 5432).close(), HERE, "connects to database:5432");
+        assertProcessFails(() -> new Socket("192.0.2.1", 80).close(), "connects to 192.0.2.1:80");
+        assertProcessFails(AsynchronousSocketChannel::open, "opens an asynchronous socket channel");
+        Socket real = new Socket();
+        assertProcessFails(() -> real.connect(new InetSocketAddress(1)), "uses a socket of the real machine");
     }
 
     @Test

@@ -13,7 +13,8 @@ public final class Frames {
     private static final List<String> JDK = List.of("java.", "javax.", "jdk.", "sun.", "com.sun.");
     private static final List<String> LIBRARIES = List.of("org.apache.kafka.", "org.springframework.", "org.junit.",
             "org.assertj.", "org.hamcrest.", "org.mockito.", "org.awaitility.", "net.jqwik.", "kotlin.", "scala.",
-            "org.gradle.", "org.apache.maven.", "ch.qos.logback.", "org.apache.logging.");
+            "org.gradle.", "org.apache.maven.", "ch.qos.logback.", "org.apache.logging.", "org.apache.catalina.",
+            "org.apache.coyote.", "org.apache.tomcat.", "org.eclipse.jetty.");
 
     private Frames() {
     }

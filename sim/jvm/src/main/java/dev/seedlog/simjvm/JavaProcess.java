@@ -14,7 +14,7 @@ import dev.seedlog.simworld.SimWorld;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.SocketImplFactory;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -49,6 +48,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     private final SimulatedJvm.Main main;
     private final ProcessObserver observer;
     private final ProcessFiles files;
+    private final Hosts hosts;
     private final Timer nextTurn;
     private final RandomStreams random;
     private final List<SimulatedThread> threads = new ArrayList<>();
@@ -62,7 +62,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     private boolean hasExited;
 
     JavaProcess(SimWorld world, Scheduler scheduler, ShardEnv env, NodeControl control, SimulatedJvm.Main main,
-            ProcessObserver observer, Directories directories) {
+            ProcessObserver observer, Directories directories, Hosts hosts) {
         this.world = world;
         this.machine = Objects.requireNonNull(world.running());
         this.incarnation = machine.incarnation();
@@ -72,6 +72,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         this.main = main;
         this.observer = observer;
         this.files = new ProcessFiles(directories, machine.name());
+        this.hosts = hosts;
         this.nextTurn = env.timers().create("busy", () -> {});
         this.random = new RandomStreams(env.random().nextLong(), env.clock()::nanoTime);
     }
@@ -220,6 +221,12 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         uncaughtHandler = handler;
     }
 
+    /** Called after its threads were unwound. The Cleaner of a pool that stayed listed would keep the whole run. */
+    void release() {
+        pools.clear();
+        files.release();
+    }
+
     // ---- misuse ----
 
     @Override
@@ -287,23 +294,35 @@ final class JavaProcess implements ShardProgram, HookedProcess {
 
     @Override
     public SelectorProvider selectorProvider() {
-        return singleton(SelectorProvider.class, () -> new SimulatedSelectorProvider(this));
+        return SimulatedSelectorProvider.INSTANCE;
     }
 
-    /** Every name has an address, so that a connection to a wrong host can be rejected with a reason. */
+    @Override
+    public SocketImplFactory socketFactory() {
+        return () -> new SimulatedSocketImpl(this, new IgnoredOptions(), null);
+    }
+
     @Override
     public InetAddress resolve(@Nullable String host) {
-        String name = Objects.requireNonNullElse(host, machine.host());
-        int number = machineOf(name).map(found -> found.index() + 1).orElse(0);
-        try {
-            return InetAddress.getByAddress(name, new byte[] {10, 0, (byte) (number >> Byte.SIZE), (byte) number});
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of four bytes is valid", e);
-        }
+        return hosts.resolve(Objects.requireNonNullElse(host, host()));
     }
 
-    Optional<SimNode> machineOf(String host) {
-        return world.nodes().stream().filter(node -> node.host().equals(host)).findFirst();
+    @Override
+    public String nameOf(InetAddress address) {
+        return address.isLoopbackAddress() ? "localhost" : hosts.nameOf(address).orElse(address.getHostAddress());
+    }
+
+    String host() {
+        return machine.host();
+    }
+
+    Hosts hosts() {
+        return hosts;
+    }
+
+    /** Whether the caller's closing of a socket reaches the network. A Cleaner's or a killed thread's must not. */
+    boolean canCloseSockets() {
+        return scheduler.isInside() && !SimulatedThread.current().isKilled() && !hasEnded();
     }
 
     @Override

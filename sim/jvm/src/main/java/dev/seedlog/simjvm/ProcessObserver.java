@@ -1,5 +1,6 @@
 package dev.seedlog.simjvm;
 
+import dev.seedlog.base.HostPort;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 
@@ -36,12 +37,29 @@ public interface ProcessObserver {
     default void onEnded() {
     }
 
-    /** The process writes bytes, which leave at the end of the turn. */
+    /** The process writes bytes to a broker, which leave at the end of the turn. */
     default void onWrite(long connection, byte[] bytes) {
     }
 
-    /** Bytes arrive. Returns false to lose them and reset their connection. */
+    /** Bytes of a broker arrive. Returns false to lose them and reset their connection. */
     default boolean onReceive(long connection, byte[] bytes) {
         return true;
+    }
+
+    /** The process begins or ceases to listen at a port. */
+    default void onListen(int port, boolean isListening) {
+    }
+
+    /** The process writes bytes to a Java process that it has connected to. */
+    default void onCall(long connection, HostPort service, byte[] bytes) {
+    }
+
+    /** Bytes arrive on such a connection. Returns false to lose them and reset it. */
+    default boolean onCallResponse(long connection, HostPort service, byte[] bytes) {
+        return true;
+    }
+
+    /** The process writes bytes to a connection that it has accepted. */
+    default void onRespond(String caller, byte[] bytes) {
     }
 }

@@ -120,7 +120,8 @@ final class Scheduler {
         if (problem == null && !holder.isKilled()) {
             problem = watchdog.exceededLimit();
         }
-        if (problem == null || !holder.abandon()) {
+        // A thread that has begun to pass on the baton gets twice the time, but must not hang the driver either.
+        if (problem == null || !holder.abandon() && watchdog.stall(holder, heldNanos / 2) == null) {
             return false;
         }
         fail(problem + stacks());

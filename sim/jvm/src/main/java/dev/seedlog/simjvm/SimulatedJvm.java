@@ -33,6 +33,7 @@ public final class SimulatedJvm implements AutoCloseable {
     private static final AtomicBoolean HAS_WAITED = new AtomicBoolean();
 
     private final SimWorld world;
+    private final Hosts hosts;
     private final Scheduler scheduler = new Scheduler();
     private final Directories directories = new Directories();
     private final List<JavaProcess> processes = new ArrayList<>();
@@ -47,6 +48,7 @@ public final class SimulatedJvm implements AutoCloseable {
 
     private SimulatedJvm(SimWorld world) {
         this.world = world;
+        this.hosts = new Hosts(world);
     }
 
     /**
@@ -93,7 +95,7 @@ public final class SimulatedJvm implements AutoCloseable {
      */
     public NodeProgram program(Main main, ProcessObserver observer) {
         return (env, control) -> {
-            JavaProcess process = new JavaProcess(world, scheduler, env, control, main, observer, directories);
+            JavaProcess process = new JavaProcess(world, scheduler, env, control, main, observer, directories, hosts);
             processes.add(process);
             return process;
         };
@@ -105,7 +107,7 @@ public final class SimulatedJvm implements AutoCloseable {
                 JavaProcess ended = processes.remove(i);
                 scheduler.kill(ended.threads());
                 ended.observer().onEnded();
-                ended.files().release();
+                ended.release();
             }
         }
     }
@@ -162,7 +164,7 @@ public final class SimulatedJvm implements AutoCloseable {
     public void close() {
         try {
             scheduler.killAll();
-            processes.forEach(process -> process.files().release());
+            processes.forEach(JavaProcess::release);
         } finally {
             directories.eraseAll();
             addedProperties.forEach(System::clearProperty);

@@ -27,16 +27,18 @@ final class SimulatedSelector extends AbstractSelector {
     /** The registration of a channel. */
     final class Key extends AbstractSelectionKey {
 
-        private final SimulatedSocketChannel channel;
+        private final SelectableChannel channel;
+        private final Readiness readiness;
         private int interestOps;
         private int readyOps;
 
-        private Key(SimulatedSocketChannel channel) {
+        private Key(SelectableChannel channel) {
+            this.readiness = ((Readiness.Source) channel).readiness();
             this.channel = channel;
         }
 
         void onChannelChanged() {
-            if ((channel.readyOps() & interestOps) != 0) {
+            if (isValid() && (readiness.readyOps() & interestOps) != 0) {
                 wakeWaiter();
             }
         }
@@ -84,9 +86,9 @@ final class SimulatedSelector extends AbstractSelector {
 
     @Override
     protected SelectionKey register(AbstractSelectableChannel channel, int ops, @Nullable Object attachment) {
-        Key key = new Key((SimulatedSocketChannel) channel);
+        Key key = new Key(channel);
         key.interestOps(ops).attach(attachment);
-        key.channel.onRegistered(key);
+        key.readiness.onRegistered(key);
         keys.add(key);
         return key;
     }
@@ -150,7 +152,7 @@ final class SimulatedSelector extends AbstractSelector {
         int ready = 0;
         for (SelectionKey each : keys) {
             Key key = (Key) each;
-            int ops = key.channel.readyOps() & key.interestOps;
+            int ops = key.readiness.readyOps() & key.interestOps;
             if (ops != 0) {
                 key.readyOps = ops;
                 selected.add(key);
@@ -176,6 +178,7 @@ final class SimulatedSelector extends AbstractSelector {
 
     @Override
     protected void implCloseSelector() {
+        keys.forEach(SelectionKey::cancel);
         wakeWaiter();
     }
 }

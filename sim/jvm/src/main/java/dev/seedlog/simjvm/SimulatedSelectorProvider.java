@@ -1,6 +1,9 @@
 package dev.seedlog.simjvm;
 
+import dev.seedlog.simjvm.hook.Baton;
+import java.io.IOException;
 import java.net.ProtocolFamily;
+import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.Pipe;
 import java.nio.channels.ServerSocketChannel;
@@ -8,42 +11,82 @@ import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
 
-/** Provides non-blocking client sockets on the simulated network. Kafka's own Selector runs on them unchanged. */
+/**
+ * Provides sockets on the simulated network. Kafka's own Selector runs on them unchanged. Libraries keep their provider
+ * in static fields, so this one serves the calling process, and gives real sockets to threads outside of a run.
+ */
 final class SimulatedSelectorProvider extends SelectorProvider {
 
-    private final JavaProcess process;
+    static final SelectorProvider INSTANCE = new SimulatedSelectorProvider();
 
-    SimulatedSelectorProvider(JavaProcess process) {
-        this.process = process;
+    private SimulatedSelectorProvider() {
+    }
+
+    private static JavaProcess process() {
+        SimulatedThread self = SimulatedThread.current();
+        if (self.isInitializing()) {
+            throw self.process().reject("creates a network client in a static initializer",
+                    "create it when the process starts, because static fields outlive a crash");
+        }
+        return self.process();
+    }
+
+    private static SelectorProvider real(String action, String remedy) {
+        if (Baton.isHeld()) {
+            throw SimulatedThread.current().process().reject(action, remedy);
+        }
+        return provider();
+    }
+
+    private static boolean isSimulated(ProtocolFamily family) {
+        return Baton.isHeld() && family != StandardProtocolFamily.UNIX;
+    }
+
+    private static SelectorProvider realUnix() {
+        return real("opens a Unix domain socket", "use TCP");
+    }
+
+    private static SelectorProvider realUdp() {
+        return real("opens a UDP socket", "give the application an in-memory fake");
     }
 
     @Override
-    public AbstractSelector openSelector() {
-        return new SimulatedSelector(process);
+    public AbstractSelector openSelector() throws IOException {
+        return Baton.isHeld() ? new SimulatedSelector(process()) : provider().openSelector();
     }
 
     @Override
-    public SocketChannel openSocketChannel() {
-        return new SimulatedSocketChannel(process);
+    public SocketChannel openSocketChannel() throws IOException {
+        return Baton.isHeld() ? new SimulatedSocketChannel(process()) : provider().openSocketChannel();
     }
 
     @Override
-    public ServerSocketChannel openServerSocketChannel() {
-        throw process.reject("listens on a socket", "start the application without its web server");
+    public SocketChannel openSocketChannel(ProtocolFamily family) throws IOException {
+        return isSimulated(family) ? openSocketChannel() : realUnix().openSocketChannel(family);
     }
 
     @Override
-    public DatagramChannel openDatagramChannel() {
-        throw process.reject("opens a UDP socket", "give the application an in-memory fake");
+    public ServerSocketChannel openServerSocketChannel() throws IOException {
+        return Baton.isHeld() ? new SimulatedServerChannel(process()) : provider().openServerSocketChannel();
     }
 
     @Override
-    public DatagramChannel openDatagramChannel(ProtocolFamily family) {
-        return openDatagramChannel();
+    public ServerSocketChannel openServerSocketChannel(ProtocolFamily family) throws IOException {
+        return isSimulated(family) ? openServerSocketChannel() : realUnix().openServerSocketChannel(family);
     }
 
     @Override
-    public Pipe openPipe() {
-        throw process.reject("opens a pipe", "use a BlockingQueue");
+    public DatagramChannel openDatagramChannel() throws IOException {
+        return realUdp().openDatagramChannel();
+    }
+
+    @Override
+    public DatagramChannel openDatagramChannel(ProtocolFamily family) throws IOException {
+        return realUdp().openDatagramChannel(family);
+    }
+
+    @Override
+    public Pipe openPipe() throws IOException {
+        return real("opens a pipe", "use a BlockingQueue").openPipe();
     }
 }

@@ -5,7 +5,9 @@ import dev.seedlog.base.Outbound;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.ConnectionHandler;
+import dev.seedlog.simjvm.hook.ThreadHooks;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -13,28 +15,43 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.nio.ByteBuffer;
+import java.nio.channels.AlreadyConnectedException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A non-blocking client socket on a connection of the simulated network. Its options have no effect. */
-final class SimulatedSocketChannel extends SocketChannel implements ConnectionHandler {
+/** A socket on a connection of the simulated network. */
+final class SimulatedSocketChannel extends SocketChannel implements ConnectionHandler, Readiness.Source {
+
+    /** The other end. A service is a Java process that listens, and a caller one that has connected to this one. */
+    private enum Peer {
+        BROKER, SERVICE, CALLER
+    }
+
+    /** The states of one direction. An output is ending while its FIN waits for room, an input once it has the FIN. */
+    private enum StreamState {
+        OPEN, ENDING, SHUT_DOWN
+    }
 
     private final JavaProcess process;
-    private final Socket socket = new SocketView(this);
+    private final Socket socket;
+    private final IgnoredOptions options = new IgnoredOptions();
+    private final Readiness readiness = new Readiness(this, this::readyOps);
     private final Deque<ByteBuffer> received = new ArrayDeque<>();
-    private final List<SimulatedSelector.Key> keys = new ArrayList<>();
+    private Peer peer = Peer.BROKER;
+    private StreamState input = StreamState.OPEN;
+    private StreamState output = StreamState.OPEN;
+    private long receivedBytes;
+    private long sentBytes;
     private @Nullable Connection connection;
     private @Nullable InetSocketAddress remote;
     private @Nullable CloseReason closeReason;
@@ -45,18 +62,35 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
     SimulatedSocketChannel(JavaProcess process) {
         super(process.selectorProvider());
         this.process = process;
+        try {
+            this.socket = new SocketView(this, new SimulatedSocketImpl(process, options, this));
+        } catch (SocketException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    void onRegistered(SimulatedSelector.Key key) {
-        keys.add(key);
+    static SimulatedSocketChannel accepted(JavaProcess process, Connection connection) {
+        SimulatedSocketChannel channel = new SimulatedSocketChannel(process);
+        channel.connection = connection;
+        channel.remote = process.hosts().resolve(connection.remote());
+        channel.peer = Peer.CALLER;
+        channel.isEstablished = true;
+        channel.isConnectFinished = true;
+        process.hosts().onOpened(connection);
+        return channel;
     }
 
-    int readyOps() {
+    @Override
+    public Readiness readiness() {
+        return readiness;
+    }
+
+    private int readyOps() {
         boolean isBroken = closeReason != null;
         if (!isConnectFinished) {
             return isEstablished || isBroken ? SelectionKey.OP_CONNECT : 0;
         }
-        return (isBroken || !received.isEmpty() ? SelectionKey.OP_READ : 0)
+        return (isBroken || !received.isEmpty() || input != StreamState.OPEN ? SelectionKey.OP_READ : 0)
                 | (isBroken || !isSendQueueFull ? SelectionKey.OP_WRITE : 0);
     }
 
@@ -65,58 +99,85 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
     @Override
     public void onConnected() {
         isEstablished = true;
-        notifySelectors();
+        peer = process.hosts().isService(Objects.requireNonNull(connection).remote()) ? Peer.SERVICE : Peer.BROKER;
+        readiness.onChanged();
     }
 
     @Override
     public void onBytes(DirectBuffer buffer, int offset, int length) {
-        byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
         Connection open = Objects.requireNonNull(connection);
-        if (process.observer().onReceive(open.id(), bytes)) {
+        byte[] bytes = new byte[(int) Math.min(length, process.hosts().inputLengthBytes(open) - receivedBytes)];
+        buffer.getBytes(offset, bytes);
+        receivedBytes += bytes.length;
+        if (input == StreamState.SHUT_DOWN) {
+            return;
+        }
+        if (bytes.length == 0) {
+            input = StreamState.ENDING;
+        } else if (isDelivered(open, bytes)) {
             received.add(ByteBuffer.wrap(bytes));
+            input = bytes.length < length ? StreamState.ENDING : StreamState.OPEN;
         } else {
             closeReason = CloseReason.RESET;
             open.close(closeReason);
         }
-        notifySelectors();
+        readiness.onChanged();
+    }
+
+    private boolean isDelivered(Connection open, byte[] bytes) {
+        return switch (peer) {
+            case BROKER -> process.observer().onReceive(open.id(), bytes);
+            case SERVICE -> process.observer().onCallResponse(open.id(), open.remote(), bytes);
+            case CALLER -> true;
+        };
     }
 
     @Override
     public void onWritable() {
         isSendQueueFull = false;
-        notifySelectors();
+        sendPendingFin();
+        readiness.onChanged();
     }
 
     @Override
     public void onClosed(CloseReason why) {
         closeReason = why;
-        notifySelectors();
-    }
-
-    private void notifySelectors() {
-        keys.forEach(SimulatedSelector.Key::onChannelChanged);
+        readiness.onChanged();
     }
 
     // ---- called by the application ----
 
     @Override
-    public boolean connect(SocketAddress address) {
-        remote = (InetSocketAddress) address;
-        HostPort peer = new HostPort(remote.getHostString(), remote.getPort());
-        if (isBlocking()) {
-            throw process.reject("opens a blocking socket to " + peer, "give the application an in-memory fake");
+    public boolean connect(SocketAddress address) throws IOException {
+        beginConnect(address);
+        return isBlocking() && finishConnect();
+    }
+
+    void beginConnect(SocketAddress address) throws IOException {
+        requireOpen();
+        if (connection != null) {
+            throw new AlreadyConnectedException();
         }
-        if (process.machineOf(peer.host()).isEmpty()) {
-            throw process.reject("connects to " + peer,
-                    "use the simulation's bootstrapServers(), or an in-memory fake");
-        }
-        connection = process.env().network().connect(peer, this);
-        return false;
+        InetSocketAddress to = (InetSocketAddress) address;
+        HostPort target = process.hosts().route(process.host(), to).orElseThrow(() -> process.reject(
+                "connects to " + to.getHostString() + ":" + to.getPort(),
+                "use the simulation's bootstrapServers(), or the name of a process that the test has started before"));
+        remote = to;
+        connection = process.env().network().connect(target, this);
+        process.hosts().onOpened(connection);
+        process.requestTurn();
     }
 
     @Override
     public boolean finishConnect() throws IOException {
+        requireConnection();
+        if (isBlocking() && !isConnectFinished) {
+            readiness.awaitAsChannel(SelectionKey.OP_CONNECT);
+        }
+        return finishConnectNow();
+    }
+
+    boolean finishConnectNow() throws ConnectException {
         if (!isEstablished && closeReason != null) {
             throw new ConnectException("Connection failed: " + closeReason);
         }
@@ -132,18 +193,29 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
     @Override
     public long read(ByteBuffer[] targets, int offset, int count) throws IOException {
         requireConnection();
-        if (received.isEmpty() && closeReason == CloseReason.PEER_CLOSED) {
+        if (isBlocking() && Arrays.stream(targets, offset, offset + count).anyMatch(ByteBuffer::hasRemaining)) {
+            readiness.awaitAsChannel(SelectionKey.OP_READ);
+        }
+        return readNow(Arrays.copyOfRange(targets, offset, offset + count));
+    }
+
+    int availableBytes() {
+        return received.stream().mapToInt(ByteBuffer::remaining).sum();
+    }
+
+    long readNow(ByteBuffer... targets) throws IOException {
+        if (received.isEmpty() && (closeReason == CloseReason.PEER_CLOSED || input != StreamState.OPEN)) {
             return -1;
         }
         if (received.isEmpty() && closeReason != null) {
             throw new SocketException("Connection reset");
         }
         long totalBytes = 0;
-        for (int i = offset; i < offset + count; i++) {
-            while (targets[i].hasRemaining() && !received.isEmpty()) {
+        for (ByteBuffer target : targets) {
+            while (target.hasRemaining() && !received.isEmpty()) {
                 ByteBuffer source = received.element();
-                int lengthBytes = Math.min(source.remaining(), targets[i].remaining());
-                targets[i].put(source.array(), source.position(), lengthBytes);
+                int lengthBytes = Math.min(source.remaining(), target.remaining());
+                target.put(source.array(), source.position(), lengthBytes);
                 source.position(source.position() + lengthBytes);
                 totalBytes += lengthBytes;
                 if (!source.hasRemaining()) {
@@ -159,35 +231,59 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
         return (int) write(new ByteBuffer[] {source});
     }
 
-    /** Writes all bytes or none. */
     @Override
     public long write(ByteBuffer[] sources, int offset, int count) throws IOException {
+        long writtenBytes = writeNow(Arrays.copyOfRange(sources, offset, offset + count));
+        if (isBlocking() && isSendQueueFull) {
+            readiness.awaitAsChannel(SelectionKey.OP_WRITE);
+            return write(sources, offset, count);
+        }
+        return writtenBytes;
+    }
+
+    /** Writes all bytes or none. */
+    long writeNow(ByteBuffer... sources) throws IOException {
         Connection open = requireConnection();
-        if (closeReason != null) {
+        if (closeReason != null || isOutputShutDown()) {
             throw new SocketException("Broken pipe");
         }
-        ByteBuffer joined = ByteBuffer.allocate(
-                Arrays.stream(sources, offset, offset + count).mapToInt(ByteBuffer::remaining).sum());
-        for (int i = offset; i < offset + count; i++) {
-            joined.put(sources[i].duplicate());
+        ByteBuffer joined = ByteBuffer.allocate(Arrays.stream(sources).mapToInt(ByteBuffer::remaining).sum());
+        for (ByteBuffer source : sources) {
+            joined.put(source.duplicate());
         }
         byte[] bytes = joined.array();
-        isSendQueueFull =
-                bytes.length > 0 && !open.trySend(new Outbound().add(new UnsafeBuffer(bytes), 0, bytes.length));
-        if (isSendQueueFull) {
+        isSendQueueFull = bytes.length > 0 && !trySend(bytes);
+        if (isSendQueueFull || bytes.length == 0) {
             return 0;
         }
-        for (int i = offset; i < offset + count; i++) {
-            sources[i].position(sources[i].limit());
+        for (ByteBuffer source : sources) {
+            source.position(source.limit());
         }
-        process.observer().onWrite(open.id(), bytes);
+        sentBytes += bytes.length;
+        switch (peer) {
+            case BROKER -> process.observer().onWrite(open.id(), bytes);
+            case SERVICE -> process.observer().onCall(open.id(), open.remote(), bytes);
+            case CALLER -> process.observer().onRespond(open.remote().host(), bytes);
+        }
         return bytes.length;
     }
 
-    private Connection requireConnection() throws ClosedChannelException {
+    private boolean trySend(byte[] bytes) {
+        process.requestTurn();
+        return Objects.requireNonNull(connection).trySend(new Outbound().add(new UnsafeBuffer(bytes), 0, bytes.length));
+    }
+
+    /** The JDK's streams flush in finally blocks, which a killed thread still runs. */
+    private void requireOpen() throws ClosedChannelException {
+        ThreadHooks.checkAlive();
+        process.checkClientUse();
         if (!isOpen()) {
             throw new ClosedChannelException();
         }
+    }
+
+    private Connection requireConnection() throws ClosedChannelException {
+        requireOpen();
         if (connection == null) {
             throw new NotYetConnectedException();
         }
@@ -196,14 +292,16 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
 
     @Override
     protected void implCloseSelectableChannel() {
-        if (connection != null) {
+        if (connection != null && process.canCloseSockets()) {
             connection.closeAfterSends(CloseReason.DONE);
+            process.requestTurn();
+            readiness.onChanged();
         }
     }
 
     @Override
     protected void implConfigureBlocking(boolean isBlocking) {
-        // connect() rejects a blocking channel.
+        // Each operation asks for the mode.
     }
 
     @Override
@@ -233,31 +331,60 @@ final class SimulatedSocketChannel extends SocketChannel implements ConnectionHa
 
     @Override
     public SocketChannel bind(@Nullable SocketAddress local) {
-        throw process.reject("binds a socket", "leave the local address to the network");
-    }
-
-    @Override
-    public SocketChannel shutdownInput() {
-        throw process.reject("closes half of a socket", "close all of it");
-    }
-
-    @Override
-    public SocketChannel shutdownOutput() {
-        return shutdownInput();
-    }
-
-    @Override
-    public <T> SocketChannel setOption(SocketOption<T> option, T value) {
+        // The network chooses the local port.
         return this;
     }
 
     @Override
-    public <T> @Nullable T getOption(SocketOption<T> option) {
-        return null;
+    public SocketChannel shutdownInput() throws IOException {
+        requireConnection();
+        input = StreamState.SHUT_DOWN;
+        received.clear();
+        readiness.onChanged();
+        return this;
+    }
+
+    @Override
+    public SocketChannel shutdownOutput() throws IOException {
+        Connection open = requireConnection();
+        if (peer == Peer.BROKER && isEstablished) {
+            throw process.reject("closes half of a connection to a broker", "close all of it");
+        }
+        if (output == StreamState.OPEN && isEstablished) {
+            output = StreamState.ENDING;
+            process.hosts().onOutputShutDown(open, sentBytes);
+            sendPendingFin();
+        }
+        return this;
+    }
+
+    private void sendPendingFin() {
+        if (output == StreamState.ENDING && trySend(new byte[1])) {
+            output = StreamState.SHUT_DOWN;
+        }
+    }
+
+    boolean isInputShutDown() {
+        return input == StreamState.SHUT_DOWN;
+    }
+
+    boolean isOutputShutDown() {
+        return output != StreamState.OPEN;
+    }
+
+    @Override
+    public <T> SocketChannel setOption(SocketOption<T> option, T value) {
+        options.set(option, value);
+        return this;
+    }
+
+    @Override
+    public <T> T getOption(SocketOption<T> option) {
+        return options.get(option);
     }
 
     @Override
     public Set<SocketOption<?>> supportedOptions() {
-        return Set.of();
+        return IgnoredOptions.supported();
     }
 }

@@ -1,19 +1,24 @@
 package dev.seedlog.simjvm;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketException;
+import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses and options of a channel, which Kafka's clients reach through its socket. Options have no effect. */
+/** A channel as a Socket. */
 final class SocketView extends Socket {
 
-    private static final int BUFFER_BYTES = 65_536;
-
     private final SimulatedSocketChannel channel;
+    private final SimulatedSocketImpl blocking;
 
-    SocketView(SimulatedSocketChannel channel) {
+    SocketView(SimulatedSocketChannel channel, SimulatedSocketImpl blocking) throws SocketException {
+        super(blocking);
+        this.blocking = blocking;
         this.channel = channel;
     }
 
@@ -43,34 +48,58 @@ final class SocketView extends Socket {
     }
 
     @Override
-    public int getSendBufferSize() {
-        return BUFFER_BYTES;
+    public SocketAddress getLocalSocketAddress() {
+        return channel.getLocalAddress();
     }
 
     @Override
-    public int getReceiveBufferSize() {
-        return BUFFER_BYTES;
+    public void connect(SocketAddress address, int timeoutMs) throws IOException {
+        blocking.connect(address, timeoutMs);
     }
 
     @Override
-    public int getSoTimeout() {
-        return 0;
+    public InputStream getInputStream() {
+        return blocking.getInputStream();
     }
 
     @Override
-    public void setSendBufferSize(int sizeBytes) {
+    public OutputStream getOutputStream() {
+        return blocking.getOutputStream();
     }
 
     @Override
-    public void setReceiveBufferSize(int sizeBytes) {
+    public void shutdownInput() throws IOException {
+        channel.shutdownInput();
     }
 
     @Override
-    public void setKeepAlive(boolean isOn) {
+    public void shutdownOutput() throws IOException {
+        channel.shutdownOutput();
     }
 
     @Override
-    public void setTcpNoDelay(boolean isOn) {
+    public boolean isInputShutdown() {
+        return channel.isInputShutDown();
+    }
+
+    @Override
+    public boolean isOutputShutdown() {
+        return channel.isOutputShutDown();
+    }
+
+    @Override
+    public SocketChannel getChannel() {
+        return channel;
+    }
+
+    @Override
+    public boolean isConnected() {
+        return channel.isConnected();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return !channel.isOpen();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.seedlog.testkit;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.TopicImage;
@@ -121,6 +122,26 @@ final class ClientWatch implements ProcessObserver {
         isResponseLost = false;
         decode(connection, false, bytes);
         return !isResponseLost;
+    }
+
+    @Override
+    public void onListen(int port, boolean isListening) {
+        process.calls().onListen(port, isListening);
+    }
+
+    @Override
+    public void onCall(long connection, HostPort service, byte[] bytes) {
+        process.calls().onCall(connection, service, bytes);
+    }
+
+    @Override
+    public boolean onCallResponse(long connection, HostPort service, byte[] bytes) {
+        return process.calls().onResponse(connection, service, bytes);
+    }
+
+    @Override
+    public void onRespond(String caller, byte[] bytes) {
+        process.calls().onWrite(caller, bytes);
     }
 
     private void decode(long connection, boolean isRequest, byte[] bytes) {

@@ -15,6 +15,8 @@ public enum Moment {
     BEFORE_COMMIT("before its next commit"),
     /** The response to such a request arrives. A crash comes before the process sees it. */
     AFTER_COMMIT("after its next commit"),
+    /** The response of another process arrives, as to an HTTP request. A crash comes before the caller sees it. */
+    AFTER_CALL("after its next call"),
     /** The database has executed a JDBC statement, a commit or a rollback. The process has not seen the result. */
     AFTER_STATEMENT("after its next SQL statement"),
     /** The commit of a JDBC transaction with writes, or a write with auto-commit, is about to be sent. */

@@ -80,6 +80,20 @@ final class RandomFaults {
                 fault.schedule.run();
             }
         }
+        for (int i = 0; i < maxCount && !victims.isEmpty(); i++) {
+            scheduleOfCalls(++drawnCount, durationNanos, victims, random.fork("calls " + i));
+        }
+    }
+
+    /** Only the run shows which processes call each other. Without any, the fault's number stays unused. */
+    private void scheduleOfCalls(int number, long durationNanos, List<Supervisor> victims, RandomSource random) {
+        long deadlineNanos = run.world().nowNanos() + durationNanos;
+        run.world().in(Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos))), () -> CallFault
+                .draw(run, victims, deadlineNanos, random).filter(fault -> plan.admits(number)).ifPresent(fault -> {
+                    String words = number + ". " + fault.words() + ", from " + Report.seconds(run.world().nowNanos());
+                    injected.add(() -> words);
+                    fault.action().run();
+                }));
     }
 
     private List<Drawn> ofCluster(long durationNanos, RandomSource random) {

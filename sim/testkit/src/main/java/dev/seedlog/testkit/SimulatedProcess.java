@@ -2,6 +2,7 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.testkit.Supervisor.Effect;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -75,6 +76,17 @@ public final class SimulatedProcess {
         return apply(() -> supervisor.isolate(SimulatedRun.nanosOf(duration)));
     }
 
+    /** Partitions it from another process for a time. Bytes in flight arrive after that. This does not wait. */
+    public SimulatedProcess partitionFrom(SimulatedProcess other, Duration duration) {
+        Supervisor peer = other.supervisor();
+        return apply(() -> supervisor.partitionFrom(List.of(peer.machine()), SimulatedRun.nanosOf(duration)));
+    }
+
+    /** Resets the connection after another process has handled its next call. */
+    public SimulatedProcess loseNextCallResponse() {
+        return apply(Moment.AFTER_CALL, Effect.LOST_RESPONSE);
+    }
+
     /** Resets the connection after a broker has handled its next commit of offsets or of a transaction. */
     public SimulatedProcess loseNextCommitResponse() {
         return apply(Moment.AFTER_COMMIT, Effect.LOST_RESPONSE);
@@ -112,6 +124,17 @@ public final class SimulatedProcess {
      */
     public SimulatedProcess awaitExit() {
         run.await(SimulatedRun.TIMEOUT, () -> supervisor.hasFinished() ? null : "Process " + this + " has not ended");
+        return this;
+    }
+
+    /**
+     * Waits until it listens at a port. The test and other processes reach it there by its name.
+     *
+     * @throws AssertionError after ten minutes of virtual time
+     */
+    public SimulatedProcess awaitListening(int port) {
+        run.await(SimulatedRun.TIMEOUT,
+                () -> supervisor.calls().isListening(port) ? null : "Process " + this + " has not opened port " + port);
         return this;
     }
 

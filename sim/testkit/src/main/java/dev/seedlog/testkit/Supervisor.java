@@ -6,6 +6,7 @@ import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.testkit.Journal.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class Supervisor {
     private final NodeProgram program;
     private final SimNode machine;
     private final List<Trigger> triggers = new ArrayList<>();
+    private final Calls calls = new Calls(this);
     private int sessionTimeoutMs = DEFAULT_SESSION_MS;
     private boolean isHeldDown;
     private boolean allowsDiskLoss;
@@ -77,6 +79,14 @@ final class Supervisor {
         return role;
     }
 
+    SimNode machine() {
+        return machine;
+    }
+
+    Calls calls() {
+        return calls;
+    }
+
     boolean isRunning() {
         return machine.running();
     }
@@ -103,6 +113,7 @@ final class Supervisor {
     void start() {
         isHeldDown = false;
         if (!isRunning()) {
+            calls.onRestart();
             if (isDiskLost) {
                 isDiskLost = false;
                 run.jvm().eraseFiles(name);
@@ -173,8 +184,12 @@ final class Supervisor {
     }
 
     void isolate(long nanos) {
+        partitionFrom(run.cluster().servers().machines(), nanos);
+    }
+
+    void partitionFrom(Collection<SimNode> others, long nanos) {
         run.onFault(nanos);
-        run.world().network().partitionFor(List.of(machine), run.cluster().servers().machines(), nanos);
+        run.world().network().partitionFor(List.of(machine), others, nanos);
     }
 
     /** Injects a fault at the next such moment before a deadline. */

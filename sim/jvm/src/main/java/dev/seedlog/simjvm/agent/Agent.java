@@ -20,10 +20,10 @@ public final class Agent {
     /** This class must not use them, or the application's class loader would define them. */
     private static final List<String> HOOK_CLASSES = List.of("Hook", "Hook$At", "HookedThread", "HookedProcess",
             "ProcessKilled", "Baton", "NativeThreads", "StaticFields", "StaticFields$Counter", "ThreadHooks",
-            "ValueHooks", "ProcessHooks", "HookedFiles", "FileHooks",
+            "ValueHooks", "ProcessHooks", "HookedFiles", "FileHooks", "NetworkHooks",
             "EscapeHooks", "LogHooks", "MethodTypeHooks");
     private static final List<String> OPENED_PACKAGES =
-            List.of("jdk.internal.misc", "java.lang", "java.util.concurrent.locks");
+            List.of("jdk.internal.misc", "java.lang", "java.util.concurrent.locks", "sun.net.www.http");
 
     private static volatile boolean isLoaded;
     private static volatile @Nullable String problem;

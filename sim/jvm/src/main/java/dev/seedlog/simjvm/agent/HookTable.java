@@ -6,6 +6,7 @@ import dev.seedlog.simjvm.hook.Hook;
 import dev.seedlog.simjvm.hook.Hook.At;
 import dev.seedlog.simjvm.hook.LogHooks;
 import dev.seedlog.simjvm.hook.MethodTypeHooks;
+import dev.seedlog.simjvm.hook.NetworkHooks;
 import dev.seedlog.simjvm.hook.ProcessHooks;
 import dev.seedlog.simjvm.hook.ThreadHooks;
 import dev.seedlog.simjvm.hook.ValueHooks;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class HookTable {
 
     private static final List<Class<?>> HOOK_CLASSES = List.of(ThreadHooks.class, ValueHooks.class, ProcessHooks.class,
-            EscapeHooks.class, FileHooks.class, LogHooks.class, MethodTypeHooks.class);
+            EscapeHooks.class, FileHooks.class, NetworkHooks.class, LogHooks.class, MethodTypeHooks.class);
 
     /** The hook of one member. */
     record Entry(String member, At at, StaticCall hook, StaticCall guard) {

@@ -18,8 +18,11 @@ enum Treatment {
     private static final String[] JDK_WITH_CALLS = {"java/util/concurrent/locks/", "java/util/Date", "java/time/Clock",
         "java/util/GregorianCalendar", "sun/util/locale/provider/CalendarProviderImpl", "java/util/Random",
         "java/util/SplittableRandom", "java/util/ImmutableCollections$", "java/lang/Throwable",
-        "java/nio/file/TempFileHelper"};
-    private static final String[] JDK_WITH_BLOCKS = {"java/util/concurrent/", "java/util/Timer"};
+        "java/nio/file/TempFileHelper", "java/net/Socket", "java/net/ServerSocket"};
+    private static final String[] JDK_WITH_BLOCKS = {"java/util/concurrent/", "java/util/Timer", "sun/net/www/http/",
+        "sun/net/www/protocol/http"};
+    /** The JDK's HTTP server and client, which have threads and timers like any library. */
+    private static final String[] JDK_LIBRARIES = {"sun/net/httpserver/", "jdk/internal/net/http/"};
     /** Seedlog, its libraries, and the tools that run tests. */
     private static final String[] INFRASTRUCTURE = {"dev/seedlog/", "org/agrona/", "org/pcollections/",
         "org/objectweb/asm/", "org/slf4j/", "org/junit/", "net/jqwik/", "org/jacoco/", "net/bytebuddy/",
@@ -31,6 +34,9 @@ enum Treatment {
         if (loader != null && loader != ClassLoader.getPlatformClassLoader()) {
             return isIn(INFRASTRUCTURE, className) && !className.startsWith(OWN_APPLICATIONS) ? NAMED_METHODS
                     : APPLICATION;
+        }
+        if (isIn(JDK_LIBRARIES, className)) {
+            return APPLICATION;
         }
         if (isIn(JDK_WITH_CALLS, className)) {
             return CALLS;

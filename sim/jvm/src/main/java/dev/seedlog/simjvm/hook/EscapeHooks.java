@@ -1,8 +1,6 @@
 package dev.seedlog.simjvm.hook;
 
 import dev.seedlog.simjvm.hook.Hook.At;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 
 /** Rejects the ways out of the simulation. Static initializers may take them, for example to unpack native code. */
 public final class EscapeHooks {
@@ -23,16 +21,15 @@ public final class EscapeHooks {
         reject("opens an AsynchronousFileChannel", "use a FileChannel");
     }
 
-    @Hook(at = At.ENTRY, of = "java/net/Socket.connect(Ljava/net/SocketAddress;I)V")
-    public static void onConnect(Object socket, SocketAddress address) {
-        if (address instanceof InetSocketAddress peer) {
-            reject("opens a blocking socket to " + peer.getHostString() + ":" + peer.getPort(), FAKE);
-        }
+    @Hook(at = At.ENTRY, of = "java/nio/channels/spi/AsynchronousChannelProvider.provider")
+    public static void onAsynchronousSocket() {
+        reject("opens an asynchronous socket channel", "use a SocketChannel or a Socket");
     }
 
-    @Hook(at = At.ENTRY, of = "java/net/ServerSocket.bind")
-    public static void onListen() {
-        reject("listens on a socket", "start the application without its web server");
+    /** A socket is real if it has a proxy, or if it or its provider was created outside of the run. */
+    @Hook(at = At.ENTRY, of = {"sun/nio/ch/Net.connect", "sun/nio/ch/Net.bind"})
+    public static void onRealSocket() {
+        reject("uses a socket of the real machine", "create a TCP socket in the process, without a proxy");
     }
 
     @Hook(at = At.ENTRY, of = "java/lang/ProcessBuilder.start")

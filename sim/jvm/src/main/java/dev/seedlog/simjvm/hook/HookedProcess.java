@@ -3,6 +3,7 @@ package dev.seedlog.simjvm.hook;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
+import java.net.SocketImplFactory;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
 import java.util.function.Supplier;
@@ -29,6 +30,10 @@ public interface HookedProcess {
     HookedFiles files();
 
     SelectorProvider selectorProvider();
+
+    SocketImplFactory socketFactory();
+
+    String nameOf(InetAddress address);
 
     /** The address of a host, or for null that of the process. */
     InetAddress resolve(@Nullable String host);

@@ -10,6 +10,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
+import java.util.logging.LogRecord;
+import java.util.logging.SimpleFormatter;
+import java.util.stream.Stream;
 
 /**
  * Passes the log lines of a simulated thread to its process. The logging provider does not see them, so a run does not
@@ -35,6 +38,15 @@ public final class LogHooks {
     @Hook(at = At.READ, of = {"java/lang/System.out", "java/lang/System.err"})
     public static PrintStream output(PrintStream shared) {
         return Baton.isScheduled() ? Baton.require().process().output(shared) : shared;
+    }
+
+    /** Tomcat and the JDK use java.util.logging, whose own configuration has already filtered the record. */
+    @Hook(at = At.BODY, of = "java/util/logging/Logger.log(Ljava/util/logging/LogRecord;)V", when = "isScheduled")
+    public static void logRecord(Object logger, LogRecord record) {
+        Level level = Stream.of(Level.ERROR, Level.WARNING, Level.INFO)
+                .filter(each -> record.getLevel().intValue() >= each.getSeverity()).findFirst().orElse(Level.DEBUG);
+        log(level, String.valueOf(record.getLoggerName()), 0,
+                new Object[] {"{}", new SimpleFormatter().formatMessage(record), record.getThrown()});
     }
 
     /** Links the call of a logger's method such as {@code info} or {@code isInfoEnabled}. */

@@ -3,8 +3,6 @@ package dev.seedlog.simjvm.hook;
 import dev.seedlog.simjvm.hook.Hook.At;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
-import java.net.InetAddress;
-import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -12,7 +10,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The things that a JVM has once, and each simulated process for itself: its end, its network, its pools. */
+/** The things that a JVM has once, and each simulated process for itself: its end and its pools. */
 public final class ProcessHooks {
 
     private static final String CONCURRENT = "java/util/concurrent/";
@@ -56,7 +54,7 @@ public final class ProcessHooks {
         return Baton.isScheduled() ? ownInstance(shared.getClass()) : shared;
     }
 
-    private static <T> T ownInstance(Class<T> type) {
+    static <T> T ownInstance(Class<T> type) {
         return process().singleton(type, () -> {
             try {
                 Constructor<T> constructor = type.getDeclaredConstructor();
@@ -68,26 +66,6 @@ public final class ProcessHooks {
         });
     }
 
-    @Hook(at = At.BODY, of = "java/nio/channels/spi/SelectorProvider.provider")
-    public static SelectorProvider selectorProvider() {
-        if (Baton.require().isInitializing()) {
-            throw process().reject("creates a network client in a static initializer",
-                    "create it when the process starts, because static fields outlive a crash");
-        }
-        return process().selectorProvider();
-    }
-
-    @Hook(at = At.BODY, of = "java/net/InetAddress.getAllByName(Ljava/lang/String;)[Ljava/net/InetAddress;",
-            when = "isScheduled")
-    public static InetAddress[] resolve(@Nullable String host) {
-        return new InetAddress[] {process().resolve(host)};
-    }
-
-    @Hook(at = At.BODY, of = "java/net/InetAddress.getLocalHost", when = "isScheduled")
-    public static InetAddress localHost() {
-        return process().resolve(null);
-    }
-
     @Hook(at = At.CALL,
             of = "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;")
     public static MBeanServer beanServer() {
@@ -95,7 +73,8 @@ public final class ProcessHooks {
                 : ManagementFactory.getPlatformMBeanServer();
     }
 
-    @Hook(at = At.READ, of = {CONCURRENT + "ForkJoinPool.common", CONCURRENT + "CompletableFuture.ASYNC_POOL"})
+    @Hook(at = At.READ, of = {CONCURRENT + "ForkJoinPool.common", CONCURRENT + "CompletableFuture.ASYNC_POOL",
+        "jdk/internal/net/http/HttpClientImpl.ASYNC_POOL"})
     public static Executor commonPool(Executor shared) {
         return Baton.isScheduled()
                 ? process().singleton(ForkJoinPool.class, () -> new ForkJoinPool(ValueHooks.PROCESSORS)) : shared;

@@ -19,15 +19,20 @@ public final class ThreadHooks {
     private ThreadHooks() {
     }
 
-    /** The JDK's own threads, such as those of a Cleaner, serve the whole JVM. */
     @Hook(at = At.CALL, of = THREAD + "start0()V")
     public static void start(Thread thread) {
         HookedThread self = Baton.scheduled();
-        if (self == null || thread.getClass().getName().startsWith("jdk.internal.misc.")) {
+        if (self == null || servesWholeJvm(thread)) {
             NativeThreads.start(thread);
         } else {
             self.process().start(thread);
         }
+    }
+
+    /** The JDK's own threads do, such as those of a Cleaner. But each process has its own cache of HTTP connections. */
+    private static boolean servesWholeJvm(Thread thread) {
+        return thread.getClass().getName().startsWith("jdk.internal.misc.")
+                && !thread.getName().equals("Keep-Alive-Timer");
     }
 
     @Hook(at = At.EXIT, of = THREAD + "exit()V")
