@@ -55,6 +55,9 @@ class PageTest(unittest.TestCase):
         page = self.work / f'{self._testMethodName}.html'
         done = subprocess.run(['bin/seedlog', *arguments, '--timeline', page], capture_output=True, text=True)
         self.assertEqual(status, done.returncode, done.stderr)
+        self.load(page)
+
+    def load(self, page):
         self.browser.get(page.as_uri())
         WebDriverWait(self.browser, PATIENCE_SECONDS).until(lambda _: self.text('#title') != 'Loading…')
         self.assertNotIn('cannot be shown', self.text('#title'))
@@ -94,6 +97,16 @@ class PageTest(unittest.TestCase):
 
     def choose(self, name, value):
         Select(self.find(f'#{name}')).select_by_value(value)
+
+    def test_the_page_of_an_application_opens_on_its_processes(self):
+        subprocess.run('./mvnw -q -B test -pl sim/apps -am -Dtest=StallsTest -Dsurefire.failIfNoSpecifiedTests=false'.split(), check=True)
+        self.load(pathlib.Path('sim/apps/target/seedlog/paused-1.html').resolve())
+        self.assertEqual(['healthy', 'stuck', 'brokers'], self.chart('chart.view.lanes.map(lane => lane.name)'))
+        self.assertTrue(self.chart('chart.span >= chart.model.end - chart.model.begin'))
+        self.assertIn('stuck owns in-', self.text('#detail'))
+        self.screenshot('-folded')
+        self.find('#brokers').click()
+        self.assertIn('node-1', self.chart('chart.view.lanes.map(lane => lane.name)'))
 
     def test_simulated_run(self):
         self.open(0, 'sim', '--seed', '2')

@@ -22,6 +22,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** JUnit and jqwik shrink a failure to the one fault that it needs. */
 class FrameworksTest {
@@ -55,12 +56,26 @@ class FrameworksTest {
         }
     }
 
-    private static String failureOf(DiscoverySelector selector) {
+    private static TestExecutionSummary run(DiscoverySelector selector) {
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selector).build(),
                 listener);
-        assertEquals(1, listener.getSummary().getTotalFailureCount());
-        return listener.getSummary().getFailures().get(0).getException().getMessage();
+        return listener.getSummary();
+    }
+
+    private static String failureOf(DiscoverySelector selector) {
+        var failures = run(selector).getFailures();
+        return failures.get(failures.size() - 1).getException().getMessage();
+    }
+
+    @Test
+    void junitShowsTheFailingSeedAsFailedAndItsShrinkingAsSkipped() {
+        TestExecutionSummary summary = run(DiscoverySelectors.selectClass(WithJUnit.class));
+
+        List<String> failed =
+                summary.getFailures().stream().map(each -> each.getTestIdentifier().getDisplayName()).toList();
+        assertEquals(List.of(failed.get(0), failed.get(0) + ", report"), failed);
+        assertTrue(summary.getTestsAbortedCount() > 0);
     }
 
     @ParameterizedTest

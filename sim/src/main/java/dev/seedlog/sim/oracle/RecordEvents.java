@@ -20,7 +20,6 @@ import dev.seedlog.txn.TransactionRecord;
 import dev.seedlog.txn.TransactionRecordCodec;
 import dev.seedlog.wire.UnsupportedVersionException;
 import dev.seedlog.wire.WireFormatException;
-import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.ConsumerGroupMemberMetadataKey;
@@ -35,14 +34,12 @@ import dev.seedlog.wire.coordinator.StreamsGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.StreamsGroupMemberMetadataKey;
 import dev.seedlog.wire.coordinator.StreamsGroupMemberMetadataValue;
 import dev.seedlog.wire.coordinator.StreamsGroupMetadataKey;
-import dev.seedlog.wire.message.ConsumerProtocolAssignment;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,21 +192,8 @@ final class RecordEvents implements ReplicaWatch.Observer {
                         member.clientId(), partitions(member.assignment()))).toList());
     }
 
-    /** Later versions of an assignment only append fields. */
     private static String partitions(BufferSlice assignment) {
-        if (assignment.lengthBytes() == 0) {
-            return "[]";
-        }
-        try {
-            WireReader in = new WireReader().wrap(assignment);
-            in.readInt16("version");
-            StringJoiner names = new StringJoiner(", ", "[", "]");
-            ConsumerProtocolAssignment.read(in, (short) 0).assignedPartitions()
-                    .forEach(topic -> topic.partitions().forEach(index -> names.add(topic.topic() + "-" + index)));
-            return names.toString();
-        } catch (WireFormatException e) {
-            return assignment.lengthBytes() + " bytes";
-        }
+        return ClassicAssignment.partitionsIn(assignment).map(List::toString)
+                .orElse(assignment.lengthBytes() + " bytes");
     }
-
 }

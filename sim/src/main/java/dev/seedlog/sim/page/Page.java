@@ -69,6 +69,10 @@ public final class Page {
         nodes.putIfAbsent(name, roles);
     }
 
+    void focusOn(List<String> processes) {
+        head.put("application", processes);
+    }
+
     boolean hasNode(String name) {
         return nodes.containsKey(name);
     }

@@ -20,6 +20,7 @@ import dev.seedlog.simworld.MachineEvent;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Fills a page by running a plan once more. The first run has found the violations, and pays nothing for the page. */
@@ -74,6 +75,11 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
         world.probes().observeLogs(this);
         world.observeIo(this);
         world.objectStore().observe(new ManifestTracks(world, page));
+    }
+
+    /** Makes the page open on the whole run, with the lanes of these processes first and the brokers folded. */
+    public void focusOn(List<String> processes) {
+        page.focusOn(processes);
     }
 
     /** Completes the page after the run. */

@@ -17,6 +17,7 @@ class TimelinePage {
     this.filter();
     byId('detail').replaceChildren(facts(model.marks.length ? 'Click an event to see all about it.' : ''));
     if (model.violations.length) this.zoomToViolation(model.violations[0]); else this.moveCursor(model.end);
+    if (model.application) byId('zoom-all').click();
   }
 
   showHead() {
@@ -36,6 +37,8 @@ class TimelinePage {
       byId(id).parentElement.hidden = !names.length;
       byId(id).onchange = () => this.filter();
     }
+    byId('brokers').checked = byId('brokers').parentElement.hidden = !model.application;
+    byId('brokers').onchange = () => this.filter();
   }
 
   listenToControls() {
@@ -131,9 +134,9 @@ class TimelinePage {
   }
 
   filter() {
-    const view = this.model.filtered(Object.fromEntries(FILTERS.map(id => [id, byId(id).value])));
+    const view = this.model.filtered(Object.fromEntries(FILTERS.map(id => [id, byId(id).value])), !byId('brokers').checked);
     byId('count').textContent = `${view.marks.length.toLocaleString('en')} of ${this.model.marks.length.toLocaleString('en')} events`;
-    byId('roles-of').textContent = this.model.nodes.length ? `of ${view.rolesOf.slice('partition '.length)}` : '';
+    byId('roles-of').textContent = this.model.nodes.length && byId('brokers').checked ? `of ${view.rolesOf.slice('partition '.length)}` : '';
     this.chart.show(view);
     this.moveCursor(this.chart.cursor);
   }
@@ -142,7 +145,7 @@ class TimelinePage {
     this.chart.cursor = time;
     this.chart.invalidate();
     showStory(this.chart.view.story, time, mark => this.select(mark));
-    showOwners(this.model, byId('group').value, time);
+    showOwners(this.model, byId('group').value || this.model.application && this.model.namesOf('group')[0], time);
     showReplicas(this.model, this.chart.view.partitions, time);
   }
 

@@ -183,7 +183,7 @@ class Model {
   }
 
   /** Applies the filters. Faults, outages and events without a subject concern everything. */
-  filtered({client, ...names}) {
+  filtered({client, ...names}, isFolded) {
     const wanted = SUBJECT_FILTERS.filter(kind => names[kind]).map(kind => subjectOf(kind, names[kind]));
     const coordinators = wanted.flatMap(subject => this.coordinatorPartitions[subject] ?? []);
     const partitions = [...new Set([...coordinators, ...names.partition ? [wanted[0]] : []])];
@@ -196,7 +196,8 @@ class Model {
       if (!mark.subjects.length) return !wanted.length || !(isTraffic || mark.kind === 'flush');
       return !wanted.length || wanted.some(subject => mark.subjects.includes(subject));
     };
-    const lanes = new Map(this.lanes.map(lane => [lane.name, {...lane, marks: [], rows: 1, isUsed: false}]));
+    const lanes = new Map(this.lanes.map(lane => [lane.name, {...lane, marks: [], rows: 1,
+      isUsed: !client && Boolean(this.application?.includes(lane.name))}]));
     const view = {marks: this.marks.filter(passes), messages: [], story: [], partitions, rolesOf};
     for (const mark of view.marks) {
       const lane = lanes.get(mark.lane) ?? lanes.get('faults');
@@ -213,11 +214,26 @@ class Model {
         view.story.push(mark);
       }
     }
-    const rank = lane => lane.type !== 'client' || lane.isInvolved ? 0 : 1;
+    const rank = lane => this.application?.includes(lane.name) ? -1 : lane.type !== 'client' || lane.isInvolved ? 0 : 1;
     view.lanes = [...lanes.values()].filter(lane => lane.type !== 'client' || lane.isUsed).sort((a, b) => rank(a) - rank(b));
     view.story = view.story.filter(mark => lanes.get(mark.lane)?.type !== 'client' || lanes.get(mark.lane).isUsed);
+    if (isFolded) this.fold(view);
     view.lanes.forEach(stack);
     return view;
+  }
+
+  /** Leaves what the author of an application needs: its processes, the faults, and one lane for all brokers. */
+  fold(view) {
+    const isTrouble = mark => mark.kind === 'outage' || mark.kind === 'fault';
+    const ofBrokers = view.lanes.filter(lane => lane.type === 'node').flatMap(lane => lane.marks)
+      .filter(mark => isTrouble(mark) || mark.members)
+      .map(mark => ({...mark, lane: 'brokers', ...isTrouble(mark) && {kind: 'fault', label: `${mark.lane} ${mark.label}`}}));
+    const byBegin = (a, b) => a.begin - b.begin;
+    view.lanes = view.lanes.filter(lane => this.application.includes(lane.name) || lane.type === 'faults');
+    view.lanes.forEach(lane => lane.marks = lane.marks.filter(mark => mark.kind !== 'message'));
+    view.lanes.push({name: 'brokers', type: 'faults', marks: ofBrokers.sort(byBegin)});
+    view.marks = view.story = view.lanes.flatMap(lane => lane.marks).sort(byBegin);
+    view.messages = [];
   }
 }
 

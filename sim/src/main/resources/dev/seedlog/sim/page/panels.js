@@ -45,7 +45,7 @@ function showOwners(model, group, time) {
   const words = text => text.split(' ').flatMap(word => [element('span', {}, word), ' ']);
   const row = (tag, ...cells) => element('tr', {}, ...cells.map(cell => element(tag, {}, ...cell)));
   byId('owners').replaceChildren(!members.length ? facts('The group has no members.') : element('table', {},
-    row('th', ['member'], [isClassic ? 'generation' : 'epoch'], ['owns']),
+    row('th', [model.application ? `member of ${group}` : 'member'], [isClassic ? 'generation' : 'epoch'], ['owns']),
     ...members.toSorted((a, b) => byName(a[0], b[0])).map(([name, epoch, owned, revoking]) => row('td',
       [name], [epoch < 0 ? 'away' : epoch],
       [...words(owned), revoking && element('div', {className: 'revoking'}, 'must revoke ', ...words(revoking))]))));
@@ -53,7 +53,7 @@ function showOwners(model, group, time) {
 
 /** Shows the replicas of some partitions at a time, or those of the first ones. */
 function showReplicas(model, partitions, time) {
-  byId('replicas-panel').hidden = !model.logs.size;
+  byId('replicas-panel').hidden = !model.logs.size || !byId('brokers').checked;
   byId('cursor').textContent = seconds(time, 6);
   const all = partitions.length ? partitions
     : [...model.logs.keys()].sort((a, b) => a.includes(' __') - b.includes(' __') || byName(a, b));

@@ -74,8 +74,9 @@ final class ClientWatch implements ProcessObserver {
     public void onLog(Level level, String className, String line) {
         String origin =
                 (level == Level.WARNING ? "WARN" : level) + " " + className.substring(className.lastIndexOf('.') + 1);
-        process.note(level == Level.ERROR || Frames.isApplication(className) ? Kind.STEP : Kind.DETAIL,
-                className.isEmpty() ? line : origin + ": " + line, null);
+        String text = className.isEmpty() ? line : origin + ": " + line;
+        process.note(level == Level.ERROR || Frames.isApplication(className) ? Kind.STEP : Kind.DETAIL, text, null);
+        run.stalls().onLog(process.name(), level, text);
     }
 
     @Override
@@ -90,9 +91,12 @@ final class ClientWatch implements ProcessObserver {
 
     @Override
     public void onPoll(Object polled) {
-        if (polled instanceof ConsumerRecords<?, ?> records && !records.isEmpty()) {
-            RecordRange.spanning(StreamSupport.stream(records.spliterator(), false).map(RecordRange::of))
-                    .forEach(range -> process.note(Kind.STEP, "polled " + range, range));
+        List<RecordRange> ranges = polled instanceof ConsumerRecords<?, ?> records && !records.isEmpty()
+                ? RecordRange.spanning(StreamSupport.stream(records.spliterator(), false).map(RecordRange::of))
+                : List.of();
+        run.stalls().onPoll(process.name(), ranges);
+        if (!ranges.isEmpty()) {
+            ranges.forEach(range -> process.note(Kind.STEP, "polled " + range, range));
             process.onMoment(Moment.AFTER_POLL);
         }
     }

@@ -1,5 +1,7 @@
 package dev.seedlog.testkit;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
@@ -22,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
@@ -37,13 +41,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommittedRecords implements ReplicaWatch.Observer {
 
-    private record Stored(ConsumerRecord<byte[], byte[]> record, ReplicaLog.Entry entry) {
+    private record Stored(ConsumerRecord<byte[], byte[]> record, ReplicaLog.Entry entry, long arrivalNanos) {
     }
 
     private final Supplier<MetadataImage> metadata;
+    private final LongSupplier nowNanos;
     private final Map<Uuid, Map<Integer, TreeMap<Long, Stored>>> logs = new HashMap<>();
 
-    CommittedRecords(Supplier<MetadataImage> metadata) {
+    CommittedRecords(Supplier<MetadataImage> metadata, LongSupplier nowNanos) {
+        this.nowNanos = nowNanos;
         this.metadata = metadata;
     }
 
@@ -57,7 +63,7 @@ final class CommittedRecords implements ReplicaWatch.Observer {
             log.tailMap(record.offset()).clear();
         }
         log.computeIfAbsent(record.offset(),
-                unseen -> new Stored(copy(partition, record), ReplicaLog.Entry.of(record)));
+                unseen -> new Stored(copy(partition, record), ReplicaLog.Entry.of(record), nowNanos.getAsLong()));
     }
 
     private static ConsumerRecord<byte[], byte[]> copy(TopicPartition partition, RecordReader record) {
@@ -113,14 +119,30 @@ final class CommittedRecords implements ReplicaWatch.Observer {
         return visible;
     }
 
+    /** The time at which the first record of a range was committed. */
+    long arrivalNanos(RecordRange range) {
+        Uuid topicId = requireNonNull(metadata.get().topics().topic(range.partition().topic())).id();
+        TreeMap<Long, Stored> log =
+                requireNonNull(logs.getOrDefault(topicId, Map.of()).get(range.partition().partition()));
+        return requireNonNull(log.get(range.first())).arrivalNanos;
+    }
+
+    private List<GroupRecord> ofGroups() {
+        GroupRecordCodec codec = new GroupRecordCodec();
+        return of(InternalTopics.CONSUMER_OFFSETS).stream().flatMap(stored -> Stream.ofNullable(codec
+                .read(BufferSlice.of(stored.key()), stored.value() == null ? null : BufferSlice.of(stored.value()))))
+                .toList();
+    }
+
+    Assignments assignments() {
+        return new Assignments(metadata.get().topics(), ofGroups());
+    }
+
     /** The committed offsets of all groups, by group id. */
     Map<String, Map<TopicPartition, Long>> offsets() {
-        GroupRecordCodec codec = new GroupRecordCodec();
         Map<String, Map<TopicPartition, Long>> groups = new TreeMap<>();
-        for (ConsumerRecord<byte[], byte[]> stored : of(InternalTopics.CONSUMER_OFFSETS)) {
-            GroupRecord record = codec.read(BufferSlice.of(stored.key()),
-                    stored.value() == null ? null : BufferSlice.of(stored.value()));
-            if (record != null && record.key() instanceof OffsetCommitKey key) {
+        for (GroupRecord record : ofGroups()) {
+            if (record.key() instanceof OffsetCommitKey key) {
                 groups.computeIfAbsent(key.group(), unseen -> new HashMap<>()).put(
                         new TopicPartition(key.topic(), key.partition()),
                         record.value() instanceof OffsetCommitValue value ? value.offset() : 0L);

@@ -76,6 +76,15 @@ final class Exploration {
         return "seed " + next.seed() + state.suffix;
     }
 
+    /** Whether the next run tries a failing seed with fewer faults. */
+    boolean isShrinking() {
+        return state == State.SHRINKING;
+    }
+
+    FailureReport report() {
+        return report;
+    }
+
     SimulatedRun prepare() {
         return new SimulatedRun(cluster, next, page == null ? null : new RunRecording(page));
     }

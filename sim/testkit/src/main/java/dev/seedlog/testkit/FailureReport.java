@@ -36,16 +36,31 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
     Page emptyPage(Outcome failed) {
         String reason = Objects.requireNonNull(failed.failure()).text();
         Violation violation = new Violation("test-failed", cut(reason, MAX_REASON_CHARACTERS),
-                new Highlights(failed.journal(), reason).focusNanos().orElse(failed.endNanos()), List.of());
+                new Highlights(failed.journal(), reason).focusNanos().orElse(failed.endNanos()),
+                stallsOf(failed));
         return new Page(testName + ", seed " + failed.plan().seed(), "failed",
                 repetition.apply(failed.plan()) + " on " + Agent.jdk(), List.of(violation));
     }
 
+    private static List<String> stallsOf(Outcome failed) {
+        return failed.stalls().stream().map(line -> cut(line, MAX_LINE_CHARACTERS)).toList();
+    }
+
+    private static String headline(Outcome failed) {
+        return "Seed " + failed.plan().seed() + " fails at " + Report.seconds(failed.endNanos()) + ": "
+                + Objects.requireNonNull(failed.failure()).text().lines().map(line -> cut(line, MAX_REASON_CHARACTERS))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    /** The failure of a seed that is yet to be shrunk. */
+    AssertionError ofDiscovery(Outcome failed) {
+        return error(headline(failed) + "\n  The test's last run has the report, with only the necessary faults."
+                + howToRepeat(failed), Objects.requireNonNull(failed.failure()).thrown());
+    }
+
     AssertionError ofFailure(Outcome failed, @Nullable Page page) {
         Outcome.Failure failure = Objects.requireNonNull(failed.failure());
-        StringBuilder text = new StringBuilder("Seed " + failed.plan().seed() + " fails at "
-                + Report.seconds(failed.endNanos()) + ": " + failure.text().lines()
-                        .map(line -> cut(line, MAX_REASON_CHARACTERS)).collect(Collectors.joining("\n")));
+        StringBuilder text = new StringBuilder(headline(failed));
         if (!failed.faults().isEmpty()) {
             text.append("\n  faults:\n    ").append(String.join("\n    ", failed.faults()));
         } else if (failed.plan().isShrunk()) {
@@ -56,6 +71,7 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
             text.append("\n  what happened, in short:");
             aligned(story).forEach(line -> text.append("\n  ").append(cut(line, MAX_LINE_CHARACTERS)));
         }
+        stallsOf(failed).forEach(line -> text.append("\n  ").append(line));
         text.append(howToRepeat(failed)).append(writeLog(failed));
         if (page != null) {
             text.append("\n  page:   ").append(write(failed, ".html", page::write));

@@ -22,6 +22,7 @@ import dev.seedlog.testkit.Journal.Kind;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -54,6 +55,7 @@ final class SimulatedRun implements DriverAccess {
     private final Journal journal;
     private final Traffic traffic = new Traffic();
     private final DatabaseServer databases = new DatabaseServer(this);
+    private final Stalls stalls;
     private final RandomFaults faults;
     private final Simulation simulation;
     private final Map<String, Supervisor> processes = new LinkedHashMap<>();
@@ -72,8 +74,9 @@ final class SimulatedRun implements DriverAccess {
         builder.config("metadata.max.idle.interval.ms", "0");
         spec.applyTo(builder);
         cluster = builder.build();
-        journal = new Journal(cluster::nowNanos, new CommittedRecords(cluster::metadata),
+        journal = new Journal(cluster::nowNanos, new CommittedRecords(cluster::metadata, cluster::nowNanos),
                 cluster.timeline().memberNames(), recording);
+        stalls = new Stalls(cluster::nowNanos);
         faults = new RandomFaults(this, plan);
         simulation = new Simulation(this, plan.seed());
     }
@@ -91,9 +94,12 @@ final class SimulatedRun implements DriverAccess {
             }));
             failure = guarantees.judge(failure);
             if (recording != null) {
+                recording.focusOn(Stream.concat(processes(Role.APPLICATION), processes(Role.TEST)).map(Supervisor::name)
+                        .toList());
                 recording.onEnd();
             }
             return new Outcome(plan, failure, world().nowNanos(), world().trace().hash(), faults.injected(), journal,
+                    failure == null ? List.of() : stalls.describe(journal.records(), cluster.timeline().memberNames()),
                     failure == null && thrown instanceof RuntimeException aborted ? aborted : null);
         }
     }
@@ -288,6 +294,10 @@ final class SimulatedRun implements DriverAccess {
 
     DatabaseServer databases() {
         return databases;
+    }
+
+    Stalls stalls() {
+        return stalls;
     }
 
     Traffic traffic() {

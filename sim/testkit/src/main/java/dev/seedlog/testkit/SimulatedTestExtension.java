@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -41,6 +42,8 @@ final class SimulatedTestExtension implements TestTemplateInvocationContextProvi
 
         private final Exploration exploration;
         private @Nullable SimulatedRun run;
+        /** The failure of a seed, after which the exploration continues to shrink it. */
+        private @Nullable AssertionError discovery;
 
         Attempt(Exploration exploration) {
             this.exploration = exploration;
@@ -85,12 +88,23 @@ final class SimulatedTestExtension implements TestTemplateInvocationContextProvi
         @Override
         public void interceptTestTemplateMethod(Invocation<Void> invocation, ReflectiveInvocationContext<Method> method,
                 ExtensionContext context) {
-            exploration.accept(run().execute(invocation::proceed));
+            boolean isShrinking = exploration.isShrinking();
+            Outcome outcome = run().execute(invocation::proceed);
+            exploration.accept(outcome);
+            if (isShrinking) {
+                Assumptions
+                        .abort("The seed " + (outcome.failure() == null ? "passes" : "fails") + " with these faults.");
+            } else if (outcome.failure() != null) {
+                discovery = exploration.report().ofDiscovery(outcome);
+                throw discovery;
+            }
         }
 
         @Override
         public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
-            exploration.stop();
+            if (discovery == null) {
+                exploration.stop();
+            }
         }
 
         @Override

@@ -1,0 +1,68 @@
+package dev.seedlog.app;
+
+import static dev.seedlog.app.FailingRuns.assertFails;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.seedlog.testkit.Simulation;
+import dev.seedlog.testkit.Simulator;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** A report names the consumer that has stopped, although only the healthy ones are in the end of its story. */
+class StallsTest {
+    private static final Simulator SIMULATOR = Simulator.named("stall").topics("in", "out").seeds(1);
+
+    private static void awaitOutput(Simulation sim) {
+        Forwarder.feed(sim, 10, ofSeconds(5));
+        sim.awaitUntil(ofSeconds(20), () -> sim.records("out").size() == 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aPausedConsumerOwnsItsLag(String protocol) {
+        Map<String, Object> settings = Map.of("group.protocol", protocol);
+        // ci/check-page.sh opens the page of this failure.
+        assertFails(Simulator.named("paused").topics("in", "out").seeds(1), sim -> {
+            sim.process("healthy", () -> Forwarder.atLeastOnce(sim, settings, Map.of()));
+            sim.process("stuck", () -> {
+                var consumer = Forwarder.consumer(sim, settings);
+                while (true) {
+                    if (!consumer.poll(Forwarder.POLL).isEmpty()) {
+                        LoggerFactory.getLogger(StallsTest.class).warn("the queue is full");
+                        consumer.pause(consumer.assignment());
+                    }
+                }
+            });
+            sim.runFor(ofSeconds(15));
+            sim.broker(2).restart();
+            awaitOutput(sim);
+        }, "group forwarder is behind", "healthy owns in-", "and has no lag", "stuck owns in-", "and lags by",
+                "it last got records of these at", "WARN StallsTest: the queue is full");
+    }
+
+    @Test
+    void aBlockedConsumerIsNamedAfterItHasLeftItsGroup() {
+        assertFails(SIMULATOR.brokers(1), sim -> {
+            sim.process("blocked", () -> {
+                Forwarder.consumer(sim, Map.of("max.poll.interval.ms", 5_000)).poll(ofSeconds(10));
+                Thread.currentThread().join();
+            });
+            awaitOutput(sim);
+        }, "blocked has left partitions without an owner, which lag by 10");
+    }
+
+    @Test
+    void aYoungLagIsNoStall() {
+        String report = assertFails(SIMULATOR.brokers(1), sim -> {
+            Forwarder.feed(sim, 10, ofSeconds(5));
+            Forwarder.consumer(sim).poll(ofSeconds(10));
+            throw new AssertionError("another reason");
+        }, "another reason");
+
+        assertFalse(report.contains("is behind"), report);
+    }
+}
