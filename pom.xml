@@ -73,6 +73,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <spring.version>7.1.0</spring.version>
+    <spring-kafka.version>4.2.0</spring-kafka.version>
     <zstd.version>1.5.7-28</zstd.version>
 
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The brokers use the codecs that come with kafka-clients, and the project's logging provider. */
-@EmbeddedSeedlog
+@EmbeddedSeedlog(partitions = 1)
 @Timeout(30)
 class ClientLibrariesTest {
 

@@ -10,7 +10,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 /** A producer continues when the leader of its partition is killed. */
-@EmbeddedSeedlog(brokers = 3, topics = "orders")
+@EmbeddedSeedlog(brokers = 3, topics = "orders", partitions = 1)
 class FailoverTest {
 
     @Test

@@ -20,10 +20,14 @@ record ClientListener(Security security) {
         return security.name();
     }
 
+    /** All listeners of a broker, with this one on a port. The driver sends its requests to the first. */
+    String listenersWith(int port) {
+        return "INTERNAL://localhost:0," + name() + "://localhost:" + port + ",CONTROLLER://localhost:0";
+    }
+
     Map<String, String> brokerConfig() {
         Map<String, String> config = new TreeMap<>();
-        // The driver sends its requests to the first listener.
-        config.put("listeners", "INTERNAL://localhost:0," + name() + "://localhost:0,CONTROLLER://localhost:0");
+        config.put("listeners", listenersWith(0));
         config.put("listener.security.protocol.map",
                 "INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT," + name() + ":" + security);
         config.put("inter.broker.listener.name", "INTERNAL");

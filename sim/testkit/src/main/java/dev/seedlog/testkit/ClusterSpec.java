@@ -28,7 +28,7 @@ record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String,
     private static final int MAX_BROKERS = 9;
 
     /** The settings that give a broker its place in the cluster. */
-    private static final Set<String> RESERVED = Set.of("node.id", "broker.id", "process.roles", "listeners",
+    static final Set<String> RESERVED = Set.of("node.id", "broker.id", "process.roles", "listeners",
             "advertised.listeners", "listener.security.protocol.map", "inter.broker.listener.name",
             "security.inter.broker.protocol", "controller.listener.names", Topology.STATIC_VOTERS,
             Topology.BOOTSTRAP_CONTROLLERS, "log.dir", "log.dirs", "metadata.log.dir");

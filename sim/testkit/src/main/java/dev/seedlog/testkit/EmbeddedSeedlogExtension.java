@@ -1,15 +1,11 @@
 package dev.seedlog.testkit;
 
 import java.lang.reflect.AnnotatedElement;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -18,35 +14,23 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Implements {@link EmbeddedSeedlog} for JUnit 5 and 6. */
-final class EmbeddedSeedlogExtension
-        implements ExecutionCondition, BeforeAllCallback, BeforeEachCallback, ParameterResolver {
+final class EmbeddedSeedlogExtension implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
 
     private static final Namespace NAMESPACE = Namespace.create(EmbeddedSeedlogExtension.class);
     private static final String AUTOWIRED = "org.springframework.beans.factory.annotation.Autowired";
 
-    /** The clusters of the running test classes. Spring has no access to JUnit's stores. */
-    private static final Map<Class<?>, ClassCluster> RUNNING = new ConcurrentHashMap<>();
-
-    /** The cluster of a running test class; null if it has none. */
-    static @Nullable ClassCluster find(Class<?> testClass) {
-        return RUNNING.get(testClass);
-    }
-
-    /** Registers the cluster. Only a condition runs before Spring's callbacks in any order of the annotations. */
-    @Override
-    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        clusterOf(context);
-        return ConditionEvaluationResult.enabled("@EmbeddedSeedlog disables no test");
-    }
+    private static final String SPRING_EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        clusterOf(context).get();
+        if (!isOfSpring(context)) {
+            clusterOf(context);
+        }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        ClassCluster cluster = clusterOf(context);
+        SharedCluster cluster = clusterOf(context);
         cluster.beginTest();
         onClose(context, cluster::endTest);
     }
@@ -54,7 +38,7 @@ final class EmbeddedSeedlogExtension
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        return (type == SeedlogCluster.class || type == Cluster.class)
+        return (type == SeedlogCluster.class || type == Cluster.class || type.getName().equals(SpringBroker.INTERFACE))
                 && !isAutowired(parameter.getParameter()) && !isAutowired(parameter.getDeclaringExecutable());
     }
 
@@ -65,26 +49,45 @@ final class EmbeddedSeedlogExtension
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return clusterOf(context).get();
+        Class<?> type = parameter.getParameter().getType();
+        if (isOfSpring(context)) {
+            return SpringCustomizerFactory.beanOf(context, type);
+        }
+        SharedCluster cluster = clusterOf(context);
+        return type.isInstance(cluster.get()) ? cluster.get() : new SpringBroker(cluster);
     }
 
-    private static ClassCluster clusterOf(ExtensionContext context) {
-        ClassCluster known = context.getStore(NAMESPACE).get(context.getRequiredTestClass(), ClassCluster.class);
-        return known != null ? known : register(context);
+    private static boolean isOfSpring(ExtensionContext context) {
+        return classesAround(context)
+                .flatMap(each -> AnnotationSupport.findRepeatableAnnotations(each.getTestClass(), ExtendWith.class)
+                        .stream())
+                .flatMap(annotation -> Stream.of(annotation.value()))
+                .anyMatch(extension -> extension.getName().equals(SPRING_EXTENSION));
     }
 
-    private static ClassCluster register(ExtensionContext context) {
-        Class<?> testClass = context.getRequiredTestClass();
-        Optional<ClassCluster> own = AnnotationSupport.findAnnotation(testClass, EmbeddedSeedlog.class)
-                .map(ClassCluster::new);
-        ClassCluster cluster = own.orElseGet(() -> clusterOf(context.getParent().orElseThrow()));
-        context.getStore(NAMESPACE).put(testClass, cluster);
-        RUNNING.put(testClass, cluster);
-        onClose(context, () -> {
-            RUNNING.remove(testClass, cluster);
-            own.ifPresent(ClassCluster::close);
-        });
+    /** The contexts of the test's class and of those that enclose it, the innermost first. */
+    private static Stream<ExtensionContext> classesAround(ExtensionContext context) {
+        return Stream.iterate(context, each -> each.getTestClass().isPresent(), each -> each.getParent().orElseThrow())
+                .filter(each -> each.getTestMethod().isEmpty());
+    }
+
+    private static SharedCluster clusterOf(ExtensionContext context) {
+        if (isOfSpring(context)) {
+            return SpringCustomizerFactory.beanOf(context, SharedCluster.class);
+        }
+        ExtensionContext owner = classesAround(context).filter(each -> annotationOf(each).isPresent()).findFirst()
+                .orElseThrow();
+        SharedCluster cluster = owner.getStore(NAMESPACE).get(owner.getRequiredTestClass(), SharedCluster.class);
+        if (cluster == null) {
+            cluster = new SharedCluster(EmbeddedOptions.of(annotationOf(owner).orElseThrow(), text -> text));
+            owner.getStore(NAMESPACE).put(owner.getRequiredTestClass(), cluster);
+            onClose(owner, cluster::close);
+        }
         return cluster;
+    }
+
+    private static Optional<EmbeddedSeedlog> annotationOf(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(context.getTestClass(), EmbeddedSeedlog.class);
     }
 
     /** Runs an action after the callbacks of all extensions, even if the test has failed or was skipped. */

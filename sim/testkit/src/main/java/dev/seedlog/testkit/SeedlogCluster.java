@@ -47,11 +47,15 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         return new Builder();
     }
 
-    static SeedlogCluster start(ClusterSpec spec, Security security) {
+    static SeedlogCluster start(EmbeddedOptions options) {
+        ClusterSpec spec = options.spec();
         AgronaExport.ensure();
-        ClientListener listener = new ClientListener(security);
+        ClientListener listener = new ClientListener(options.security());
         RealCluster.Builder builder = ClusterDriver.real().configs(TIMEOUTS).configs(listener.brokerConfig());
         spec.applyTo(builder);
+        for (int i = 0; i < options.ports().size(); i++) {
+            builder.nodeConfig(i + 1, "listeners", listener.listenersWith(options.ports().get(i)));
+        }
         String superUsers = spec.config().get("super.users");
         builder.config("super.users", ClientListener.SUPER_USERS + (superUsers == null ? "" : ";" + superUsers));
         return new SeedlogCluster(builder.start(), listener);
@@ -104,7 +108,7 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         return "Seedlog at " + bootstrapServers();
     }
 
-    /** Describes a cluster. It has the options of {@link EmbeddedSeedlog}. */
+    /** Describes a cluster. It has the main options of {@link EmbeddedSeedlog}. */
     public static final class Builder {
 
         private final List<String> topics = new ArrayList<>();
@@ -152,7 +156,8 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
          * @throws IllegalArgumentException for a bad count, an unknown setting or an invalid value
          */
         public SeedlogCluster start() {
-            return SeedlogCluster.start(new ClusterSpec(brokers, topics, partitions, config), security);
+            return SeedlogCluster.start(
+                    new EmbeddedOptions(new ClusterSpec(brokers, topics, partitions, config), security, List.of()));
         }
     }
 }

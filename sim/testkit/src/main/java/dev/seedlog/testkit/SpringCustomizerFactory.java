@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextConfigurationAttributes;
@@ -11,10 +13,12 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
+import org.springframework.util.ClassUtils;
 
 /**
- * Connects the application context of a Spring test to the cluster of its {@link EmbeddedSeedlog}. Only Spring loads
- * this class, from {@code META-INF/spring.factories}.
+ * Gives the application context of a Spring test the cluster of its {@link EmbeddedSeedlog}. Spring finds this class in
+ * {@code META-INF/spring.factories}, and other tests do not load it.
  */
 final class SpringCustomizerFactory implements ContextCustomizerFactory {
 
@@ -27,29 +31,42 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(Class<?> testClass,
             List<ContextConfigurationAttributes> attributes) {
-        ClassCluster cluster = EmbeddedSeedlogExtension.find(testClass);
-        if (cluster == null && TestContextAnnotationUtils.hasAnnotation(testClass, EmbeddedSeedlog.class)) {
-            throw new IllegalStateException("Spring loads " + testClass.getName() + " before its cluster exists: run it"
-                    + " with JUnit Jupiter, and put @EmbeddedSeedlog first among its annotations");
-        }
-        return cluster == null ? null : new Customizer(cluster);
+        EmbeddedSeedlog annotation = TestContextAnnotationUtils.findMergedAnnotation(testClass, EmbeddedSeedlog.class);
+        return annotation == null ? null : new Customizer(annotation);
     }
 
-    /** A part of the key of Spring's context cache. So only classes that share a cluster can share a context. */
-    private record Customizer(ClassCluster owner) implements ContextCustomizer {
+    /** A bean of the test's current application context. */
+    static <T> T beanOf(ExtensionContext test, Class<T> type) {
+        return SpringExtension.getApplicationContext(test).getBean(type);
+    }
+
+    /** A part of the key of Spring's context cache. So classes with equal annotations can share a context. */
+    private record Customizer(EmbeddedSeedlog annotation) implements ContextCustomizer {
 
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
-            SeedlogCluster cluster = owner.get();
-            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(NAME, propertiesOf(cluster)));
-            context.getBeanFactory().registerSingleton(NAME, cluster);
-            owner.beforeClose(context::close);
+            var shared = new SharedCluster(
+                    EmbeddedOptions.of(annotation, context.getEnvironment()::resolveRequiredPlaceholders));
+            var beans = (DefaultSingletonBeanRegistry) context.getBeanFactory();
+            // The first bean is destroyed last. Without their brokers, clients would wait for timeouts.
+            beans.registerDisposableBean(NAME, shared::close);
+            beans.registerSingleton(NAME, shared.get());
+            beans.registerSingleton(SharedCluster.class.getName(), shared);
+            if (ClassUtils.isPresent(SpringBroker.INTERFACE, context.getClassLoader())) {
+                beans.registerSingleton(SpringBroker.BEAN_NAME, new SpringBroker(shared));
+            }
+            Map<String, Object> properties = propertiesOf(shared.get());
+            if (!annotation.bootstrapServersProperty().isEmpty()) {
+                properties.put(annotation.bootstrapServersProperty(), shared.get().bootstrapServers());
+            }
+            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(NAME, properties));
         }
     }
 
     private static Map<String, Object> propertiesOf(SeedlogCluster cluster) {
         Map<String, Object> client = cluster.clientConfig();
         Map<String, Object> properties = new TreeMap<>();
+        properties.put(SpringBroker.SPRING_EMBEDDED_KAFKA_BROKERS, cluster.bootstrapServers());
         for (String prefix : PREFIXES) {
             properties.put(prefix + "bootstrap-servers", cluster.bootstrapServers());
             properties.put(prefix + "security.protocol", client.get("security.protocol"));

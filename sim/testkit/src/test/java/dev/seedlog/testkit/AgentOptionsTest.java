@@ -22,8 +22,10 @@ class AgentOptionsTest {
     @Test
     void theGuideHasTheSameLines() throws IOException {
         String guide = Files.readString(Path.of("../../specs/guides/test.md"));
+        String version = Files.readString(Path.of("pom.xml")).split("</?version>")[1];
 
-        assertEquals(2, AgentOptions.advice("0.1.0").lines().filter(line -> line.contains("-javaagent"))
+        assertTrue(guide.contains("<version>" + version + "</version>"), version);
+        assertEquals(2, AgentOptions.advice(version).lines().filter(line -> line.contains("-javaagent"))
                 .map(String::strip).filter(guide::contains).count());
     }
 }

@@ -1,7 +1,6 @@
 package dev.seedlog.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -74,7 +73,6 @@ class EmbeddedSeedlogTest {
     void parallelClassesHaveTheirOwnClustersWhichAreClosed() {
         assertEquals(2, launch(First.class, Second.class).getTestsSucceededCount());
         assertEquals(List.of(false, false), First.BROKERS.stream().map(Broker::isRunning).toList());
-        assertNull(EmbeddedSeedlogExtension.find(First.class));
     }
 
     @Test
@@ -85,7 +83,8 @@ class EmbeddedSeedlogTest {
 
     @Test
     void aFailedRecoveryIsRepeatedBeforeTheNextTest() {
-        ClassCluster owner = new ClassCluster(First.class.getAnnotation(EmbeddedSeedlog.class));
+        var owner =
+                new SharedCluster(EmbeddedOptions.of(First.class.getAnnotation(EmbeddedSeedlog.class), text -> text));
         try {
             owner.beginTest();
             Broker broker = owner.get().broker(1).kill();
