@@ -159,4 +159,10 @@ class DatabaseTest {
             sim.process("app", () -> merge(ofTest, "a")).awaitExit();
         }, "uses a JDBC connection of the test");
     }
+
+    @Test
+    void aDatabaseInFilesIsRejected() {
+        FailingRuns.assertProcessFails(() -> begin("jdbc:h2:" + System.getProperty("java.io.tmpdir") + "/shop"),
+                "opens the database jdbc:h2:", "use one in memory");
+    }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Makes the in-memory databases of a run behave as a server does.
@@ -24,6 +25,8 @@ import java.util.Set;
 final class DatabaseServer implements AutoCloseable {
 
     static final String NAME = "jdbc-server";
+
+    private static final Pattern IN_MEMORY = Pattern.compile("(?i)[:=]mem(ory)?\\b");
 
     private final SimulatedRun run;
     private final ServerThread acceptor = new ServerThread();
@@ -67,6 +70,7 @@ final class DatabaseServer implements AutoCloseable {
         if (client.role() == Role.DATABASE || isWrapper(connection)) {
             return connection;
         }
+        requireInMemory(connection);
         if (clients.isEmpty()) {
             run.world().in(0, () -> new Supervisor(run, NAME, Role.DATABASE, acceptor::run));
         }
@@ -86,6 +90,21 @@ final class DatabaseServer implements AutoCloseable {
             return Proxy.isProxyClass(connection.getClass()) || connection.isWrapperFor(JdbcSession.class);
         } catch (SQLException unsupported) {
             return false;
+        }
+    }
+
+    /** An engine with files belongs to its process, but its static fields would survive the crash. */
+    private static void requireInMemory(Connection connection) {
+        try {
+            // A mock has no metadata.
+            String url = connection.getMetaData() == null ? null : connection.getMetaData().getURL();
+            if (url != null && !IN_MEMORY.matcher(url).find()) {
+                connection.close();
+                throw JdbcSession.callingProcess().reject("opens the database " + url,
+                        "use one in memory, such as that of Simulation.database");
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot read the URL of a JDBC connection", e);
         }
     }
 

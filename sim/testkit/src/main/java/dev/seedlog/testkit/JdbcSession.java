@@ -39,7 +39,7 @@ final class JdbcSession {
         this.connection = connection;
     }
 
-    private static HookedProcess callingProcess() {
+    static HookedProcess callingProcess() {
         return Objects.requireNonNull(Baton.current()).process();
     }
 
