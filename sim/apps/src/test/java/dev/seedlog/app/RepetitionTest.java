@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class RepetitionTest {
         private int name;
 
         void use() {
-            name = name != 0 ? name : new Random().nextInt();
+            name = name != 0 ? name : new Random().nextInt() + ThreadLocalRandom.current().nextInt();
         }
     }
 
@@ -35,7 +36,7 @@ class RepetitionTest {
 
         SMALL.run(sim -> {
             generator.use();
-            Thread.sleep(new Random().nextInt(1_000));
+            Thread.sleep(new Random().nextInt(1_000) + ThreadLocalRandom.current().nextInt(1_000));
         });
     }
 

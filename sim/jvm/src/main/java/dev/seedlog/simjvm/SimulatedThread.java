@@ -55,6 +55,7 @@ final class SimulatedThread implements HookedThread {
     /** The interrupt status while it is blocked. The real one would end the wait for the baton. */
     private boolean isInterrupted;
     private volatile boolean isKilled;
+    private String localRandomUser = "";
     private int clockReads;
     private boolean isOfServer;
     private long idleNanos = MIN_IDLE_NANOS;
@@ -318,6 +319,16 @@ final class SimulatedThread implements HookedThread {
     @Override
     public long random(String stream) {
         return (isInitializing() ? initializers.element() : process.random().ofCaller(stream)).nextLong();
+    }
+
+    @Override
+    public void onLocalRandom(String className) {
+        localRandomUser = className;
+    }
+
+    @Override
+    public long localRandom() {
+        return (isInitializing() ? initializers.element() : process.random().named(localRandomUser)).nextLong();
     }
 
     // ---- waits ----

@@ -86,6 +86,9 @@ final class ClassRewriter extends ClassVisitor {
         if (extent.includes(Treatment.BLOCKS)) {
             code = new UnwindRewriter(code, isApplication);
         }
+        if (isApplication) {
+            code = new LocalRandomRewriter(code, className);
+        }
         if (isApplication && JdbcRewriter.mayConnect(access, name, descriptor)) {
             code = new JdbcRewriter(code);
         }

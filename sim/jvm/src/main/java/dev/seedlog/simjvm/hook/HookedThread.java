@@ -34,6 +34,12 @@ public interface HookedThread {
     /** The next random number of a stream. Additional draws from one stream leave the others as they are. */
     long random(String stream);
 
+    /** A class uses ThreadLocalRandom. */
+    void onLocalRandom(String className);
+
+    /** The next number for ThreadLocalRandom, from the stream of its latest user. */
+    long localRandom();
+
     void sleep(long nanos) throws InterruptedException;
 
     /** Lets other threads run, and some time pass. */

@@ -52,7 +52,14 @@ public final class ValueHooks {
 
     @Hook(at = At.BODY, of = LOCAL_RANDOM + "nextSeed")
     public static long nextLocalSeed() {
-        return Baton.require().random("local");
+        return Baton.require().localRandom();
+    }
+
+    /** Called before each call of a method of ThreadLocalRandom. */
+    public static void onLocalRandom(String className) {
+        if (Baton.isScheduled()) {
+            Baton.require().onLocalRandom(className);
+        }
     }
 
     /** These choose the queues of a ForkJoinPool, and must not be 0. */
