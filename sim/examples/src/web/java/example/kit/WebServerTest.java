@@ -47,6 +47,7 @@ class WebServerTest {
     @SimulatedTest(seeds = 3, topics = "orders")
     void noAcceptedOrderIsLost(Simulation sim) {
         var shop = sim.process("shop", () -> SpringApplication.run(Orders.class,
+                "--spring.threads.virtual.enabled=" + (sim.seed() % 2 == 0),
                 "--spring.kafka.bootstrap-servers=" + sim.bootstrapServers())).allowDiskLoss().awaitListening(8080);
         assertThat(post(RestClient.create(), "a book")).isEqualTo("took a book");
 

@@ -39,7 +39,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
@@ -103,13 +102,6 @@ class MisuseTest {
                 () -> new KafkaProducer<>(Map.of("bootstrap.servers", "localhost:9092"), new StringSerializer(),
                         new StringSerializer()).partitionsFor("in"),
                 "connects to localhost:9092", "bootstrapServers()");
-    }
-
-    @Test
-    @EnabledForJreRange(minVersion = 21)
-    void aVirtualThreadIsRejected() {
-        assertProcessFails(() -> Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null,
-                (Runnable) () -> {}), HERE, "creates a virtual thread");
     }
 
     @Test

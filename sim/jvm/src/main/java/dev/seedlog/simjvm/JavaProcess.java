@@ -121,6 +121,11 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     }
 
     @Override
+    public Thread newVirtualThread(String name, Runnable task, boolean inheritsThreadLocals) {
+        return new VirtualThreadStandIn(name, task, inheritsThreadLocals);
+    }
+
+    @Override
     public void onMail(int fromShard, ShardMessage message) {
         // There is one shard.
     }

@@ -59,11 +59,15 @@ final class Readiness {
         }
     }
 
-    /** Waits as a Socket does, which ignores interrupts. A timeout of 0 is none. */
+    /** Waits as a Socket does, which only the interrupt of a virtual thread closes. A timeout of 0 is none. */
     void awaitAsSocket(int op, int timeoutMs, String action) throws IOException {
         Clock clock = SimulatedThread.current().process().env().clock();
         long deadlineNanos = clock.nanoTime() + Nanos.ofMillis(timeoutMs);
         while (isPending(op)) {
+            if (Thread.currentThread() instanceof VirtualThreadStandIn self && self.isInterrupted()) {
+                channel.close();
+                throw new SocketException("Closed by interrupt");
+            }
             long leftNanos = timeoutMs == 0 ? HookedThread.FOREVER : deadlineNanos - clock.nanoTime();
             if (leftNanos <= 0) {
                 throw new SocketTimeoutException(action + " timed out");

@@ -37,11 +37,6 @@ public final class EscapeHooks {
         reject("starts a program", FAKE);
     }
 
-    @Hook(at = At.ENTRY, of = "java/lang/ThreadBuilders.newVirtualThread", since = 19)
-    public static void onVirtualThread() {
-        reject("creates a virtual thread", "use platform threads in this test");
-    }
-
     private static void reject(String action, String remedy) {
         if (Baton.isScheduled()) {
             throw Baton.require().process().reject(action, remedy);

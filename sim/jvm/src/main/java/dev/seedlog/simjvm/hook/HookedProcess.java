@@ -14,6 +14,8 @@ public interface HookedProcess {
 
     void start(Thread thread);
 
+    Thread newVirtualThread(String name, Runnable task, boolean inheritsThreadLocals);
+
     void onUncaught(Thread thread, Throwable thrown);
 
     /** The process has created an exception that may be a bug, even if it is caught. */

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadHooks {
 
     private static final String THREAD = "java/lang/Thread.";
+    /** The bit of this name in the characteristics of a Thread. */
+    private static final int NO_INHERIT_THREAD_LOCALS = 1 << 2;
 
     private ThreadHooks() {
     }
@@ -33,6 +35,13 @@ public final class ThreadHooks {
     private static boolean servesWholeJvm(Thread thread) {
         return thread.getClass().getName().startsWith("jdk.internal.misc.")
                 && !thread.getName().equals("Keep-Alive-Timer");
+    }
+
+    @Hook(at = At.BODY, of = "java/lang/ThreadBuilders.newVirtualThread", when = "isScheduled", since = 19)
+    public static Thread newVirtualThread(@Nullable Object scheduler, @Nullable String name, int characteristics,
+            Runnable task) {
+        return Baton.require().process().newVirtualThread(Objects.requireNonNullElse(name, ""), task,
+                (characteristics & NO_INHERIT_THREAD_LOCALS) == 0);
     }
 
     @Hook(at = At.EXIT, of = THREAD + "exit()V")

@@ -1,0 +1,54 @@
+package dev.seedlog.app;
+
+import static java.time.Duration.ofMillis;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.seedlog.testkit.SimulatedTest;
+import dev.seedlog.testkit.Simulation;
+import java.net.ServerSocket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+
+/** Virtual threads are simulated like any other. Reflection lets this compile for Java 17. */
+@EnabledForJreRange(minVersion = 21)
+class VirtualThreadsTest {
+
+    private static ExecutorService newExecutor() throws ReflectiveOperationException {
+        return (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+    }
+
+    @SimulatedTest(seeds = 1, brokers = 1)
+    void theyWaitInVirtualTimeAndEndWithTheirProcess(Simulation sim) {
+        List<Integer> done = new ArrayList<>();
+        var app = sim.process("app", () -> newExecutor().invokeAll(
+                Stream.of(3, 2, 1).<Callable<Boolean>>map(seconds -> () -> {
+                    TimeUnit.SECONDS.sleep(seconds);
+                    return done.add(seconds);
+                }).toList()));
+        sim.runFor(ofMillis(2_500));
+        app.kill();
+        sim.runFor(ofMillis(2_500));
+
+        assertEquals(List.of(1, 2), done);
+    }
+
+    @SimulatedTest(seeds = 1, brokers = 1)
+    void anInterruptEndsTheirWaitOnASocket(Simulation sim) throws Exception {
+        var threads = newExecutor();
+        var accepted = threads.submit(new ServerSocket(0)::accept);
+        sim.runFor(ofMillis(1));
+        threads.shutdownNow();
+
+        assertInstanceOf(SocketException.class, assertThrows(ExecutionException.class, accepted::get).getCause());
+    }
+}
