@@ -72,6 +72,10 @@ final class RandomFaults {
             faults.add(ofProcess(victims.get(random.nextInt(victims.size())), durationNanos, random));
         }
         faults.sort(Comparator.comparingLong(Drawn::atNanos));
+        RandomSource ofDeployment = random.fork("deployment");
+        if (!victims.isEmpty() && ofDeployment.nextInt(2) == 0) {
+            faults.add(ofDeployment(victims, durationNanos, ofDeployment));
+        }
         run.onFault(durationNanos);
         for (Drawn fault : faults) {
             if (plan.admits(++drawnCount)) {
@@ -88,12 +92,38 @@ final class RandomFaults {
     /** Only the run shows which processes call each other. Without any, the fault's number stays unused. */
     private void scheduleOfCalls(int number, long durationNanos, List<Supervisor> victims, RandomSource random) {
         long deadlineNanos = run.world().nowNanos() + durationNanos;
-        run.world().in(Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos))), () -> CallFault
+        run.world().in(drawDelayNanos(durationNanos, random), () -> CallFault
                 .draw(run, victims, deadlineNanos, random).filter(fault -> plan.admits(number)).ifPresent(fault -> {
                     String words = number + ". " + fault.words() + ", from " + Report.seconds(run.world().nowNanos());
                     injected.add(() -> words);
                     fault.action().run();
                 }));
+    }
+
+    private Drawn ofDeployment(List<Supervisor> victims, long durationNanos, RandomSource random) {
+        Deployments deployments = new Deployments(run);
+        long delayNanos = drawDelayNanos(durationNanos, random);
+        long nanos = Nanos.ofMillis(1 + random.nextInt(MAX_DOWN_MS));
+        String duration = Durations.text(nanos);
+        List<Choice> choices = new ArrayList<>();
+        for (Supervisor victim : victims) {
+            choices.add(new Choice("rolling restart of " + victims.stream().map(Supervisor::name).toList(),
+                    () -> deployments.roll(victims, nanos)));
+            choices.add(new Choice("stop " + victim.name() + " for " + duration,
+                    () -> deployments.scaleIn(victim, nanos)));
+            if (victim.allowsScaleOut()) {
+                String name = victim.name() + "-extra-" + periods;
+                choices.add(new Choice("add " + name + " for " + duration,
+                        () -> deployments.scaleOut(victim, name, nanos)));
+            }
+        }
+        Choice choice = choices.get(random.nextInt(choices.size()));
+        return new Drawn(delayNanos, choice.words + " at " + Report.seconds(run.world().nowNanos() + delayNanos),
+                () -> run.world().in(delayNanos, choice.effect.action()));
+    }
+
+    private static long drawDelayNanos(long durationNanos, RandomSource random) {
+        return Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos)));
     }
 
     private List<Drawn> ofCluster(long durationNanos, RandomSource random) {
@@ -119,7 +149,7 @@ final class RandomFaults {
      * Most of these wait for a moment, because the time between a write and its commit is too short to hit by chance.
      */
     private Drawn ofProcess(Supervisor victim, long durationNanos, RandomSource random) {
-        long delayNanos = Nanos.ofMillis(random.nextInt(1 + (int) Nanos.toMillis(durationNanos)));
+        long delayNanos = drawDelayNanos(durationNanos, random);
         long deadlineNanos = run.world().nowNanos() + durationNanos;
         Choice choice = choose(victim, random);
         String time = Report.seconds(run.world().nowNanos() + delayNanos);

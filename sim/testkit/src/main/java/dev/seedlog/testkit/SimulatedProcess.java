@@ -60,6 +60,11 @@ public final class SimulatedProcess {
         return apply(supervisor::allowDiskLoss);
     }
 
+    /** Lets random faults run its main method once more for a time, as another instance on a new machine. */
+    public SimulatedProcess allowScaleOut() {
+        return apply(supervisor::allowScaleOut);
+    }
+
     /** Freezes all of its threads for a time, as a long garbage collection does. This does not wait. */
     public SimulatedProcess pause(Duration duration) {
         return apply(() -> supervisor.pause(SimulatedRun.nanosOf(duration)));

@@ -89,7 +89,8 @@ public final class Simulation extends DrivenCluster {
      * was acknowledged with {@code acks=all}.
      *
      * @param duration the time in which faults begin; the application should have work during all of it
-     * @param victims the processes that also crash, pause, lose responses and are isolated, often at a {@link Moment}
+     * @param victims the processes that also crash, pause, lose responses and are isolated, often at a {@link Moment};
+     *     in some seeds they are also stopped and started, as in a deployment
      */
     public void injectFaults(Duration duration, SimulatedProcess... victims) {
         List<Supervisor> supervisors = Stream.of(victims).map(SimulatedProcess::supervisor).toList();

@@ -44,6 +44,7 @@ final class Supervisor {
     private final SimulatedRun run;
     private final String name;
     private final Role role;
+    private final SimulatedJvm.Main main;
     private final NodeProgram program;
     private final SimNode machine;
     private final List<Trigger> triggers = new ArrayList<>();
@@ -51,6 +52,7 @@ final class Supervisor {
     private int sessionTimeoutMs = DEFAULT_SESSION_MS;
     private boolean isHeldDown;
     private boolean allowsDiskLoss;
+    private boolean allowsScaleOut;
     private boolean isDiskLost;
     private long resumeNanos;
     private int failures;
@@ -61,6 +63,7 @@ final class Supervisor {
         this.run = run;
         this.name = name;
         this.role = role;
+        this.main = main;
         program = (env, control) -> run.jvm().program(main, new ClientWatch(run, this)).createShard(env, control);
         if (role == Role.APPLICATION) {
             machine = run.cluster().startClient(name, program);
@@ -153,6 +156,18 @@ final class Supervisor {
 
     boolean allowsDiskLoss() {
         return allowsDiskLoss;
+    }
+
+    void allowScaleOut() {
+        allowsScaleOut = true;
+    }
+
+    boolean allowsScaleOut() {
+        return allowsScaleOut;
+    }
+
+    Supervisor startCopy(String copyName) {
+        return run.start(copyName, role, main);
     }
 
     private void restartIn(long nanos) {
