@@ -24,8 +24,10 @@ public final class SimulatedJvm implements AutoCloseable {
 
     /**
      * Spring Boot's threads for the whole JVM would belong to the first process, and its logs are captured.
+     * Netty's native transports would use real sockets.
      */
     private static final Map<String, String> PROPERTIES = Map.of(
+            "io.netty.transport.noNative", "true",
             "spring.backgroundpreinitializer.ignore", "true",
             "spring.main.banner-mode", "off",
             "org.springframework.boot.logging.LoggingSystem", "none");
