@@ -254,7 +254,7 @@ class Chart {
         this.addLabel('muted', mark.label, left, y1 - 9, x1 - left);
       } else if (y1 - y0 >= 13 && (x1 - left > Math.max(42, next - x1 - 10) || x1 - left > 200 || mark.kind === 'role')) {
         this.addLabel(hit.textColor, mark.label, left, (y0 + y1 + 1) / 2, Math.min(x1, next) - left - 4, hit.background);
-      } else if (y1 - y0 >= 13 && next - x1 > 60) {
+      } else if ((y1 - y0 >= 13 || mark.kind === 'log' && this.model.application?.includes(mark.lane)) && next - x1 > 60) {
         this.addLabel(mark.kind === 'fault' ? 'fault' : 'muted', mark.label, x1 + 5, (y0 + y1 + 1) / 2, next - x1 - 10);
       }
     }

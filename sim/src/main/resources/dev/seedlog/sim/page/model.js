@@ -224,7 +224,9 @@ class Model {
 
   /** Leaves what the author of an application needs: its processes, the faults, and one lane for all brokers. */
   fold(view) {
-    const isTrouble = mark => mark.kind === 'outage' || mark.kind === 'fault';
+    // Before the first election, a node only stops because it has formatted its disk.
+    const founded = this.states.find(mark => mark.kind === 'role')?.begin ?? 0;
+    const isTrouble = mark => (mark.kind === 'outage' || mark.kind === 'fault') && mark.begin >= founded;
     const ofBrokers = view.lanes.filter(lane => lane.type === 'node').flatMap(lane => lane.marks)
       .filter(mark => isTrouble(mark) || mark.members)
       .map(mark => ({...mark, lane: 'brokers', ...isTrouble(mark) && {kind: 'fault', label: `${mark.lane} ${mark.label}`}}));
