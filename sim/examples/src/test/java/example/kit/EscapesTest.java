@@ -34,9 +34,10 @@ class EscapesTest {
     }
 
     @Test
-    void springsDefaultServerIsRejected() {
-        String sentence = firstLineOfFailure(sim -> sim.process("app", ReceiptApplication::main).awaitExit());
+    void aServerOutsideOfTheSimulationIsRejected() {
+        String sentence = firstLineOfFailure(sim -> sim.process("app",
+                () -> ReceiptApplication.main("--spring.kafka.bootstrap-servers=localhost:29092")).awaitExit());
 
-        assertThat(sentence).contains("In process app, ", "connects to localhost:9092", "bootstrapServers()");
+        assertThat(sentence).contains("In process app, ", "connects to localhost:29092", "bootstrapServers()");
     }
 }

@@ -99,9 +99,9 @@ class MisuseTest {
     @Test
     void aClientOfAnotherClusterIsRejected() {
         assertProcessFails(
-                () -> new KafkaProducer<>(Map.of("bootstrap.servers", "localhost:9092"), new StringSerializer(),
+                () -> new KafkaProducer<>(Map.of("bootstrap.servers", "localhost:19092"), new StringSerializer(),
                         new StringSerializer()).partitionsFor("in"),
-                "connects to localhost:9092", "bootstrapServers()");
+                "connects to localhost:19092", "bootstrapServers()");
     }
 
     @Test

@@ -19,6 +19,7 @@ final class Hosts {
 
     private final SimWorld world;
     private final Set<HostPort> services = new HashSet<>();
+    private final Map<Integer, HostPort> forwarded = new HashMap<>();
     private final Map<List<HostPort>, Long> streamLengths = new HashMap<>();
 
     Hosts(SimWorld world) {
@@ -47,12 +48,17 @@ final class Hosts {
         return world.nodes().stream().map(SimNode::host).filter(host -> resolve(host).equals(address)).findFirst();
     }
 
-    /** The peer that an address means to a machine. A local port counts only once the machine has listened at it. */
+    /** The peer that an address means to a machine. A local port counts once it was listened at or forwarded. */
     Optional<HostPort> route(String from, InetSocketAddress to) {
         InetAddress address = to.isUnresolved() ? resolve(to.getHostString()) : to.getAddress();
         return address.isLoopbackAddress() || address.isAnyLocalAddress()
                 ? Optional.of(new HostPort(from, to.getPort())).filter(this::isService)
+                        .or(() -> Optional.ofNullable(forwarded.get(to.getPort())))
                 : nameOf(address).map(host -> new HostPort(host, to.getPort()));
+    }
+
+    void forward(int localPort, HostPort to) {
+        forwarded.put(localPort, to);
     }
 
     void onListen(HostPort address) {

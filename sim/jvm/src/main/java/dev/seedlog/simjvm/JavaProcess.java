@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -36,6 +37,8 @@ import org.slf4j.helpers.MessageFormatter;
 /** One life of a Java process, as the program of a shard. Its threads run at the end of each turn. */
 final class JavaProcess implements ShardProgram, HookedProcess {
 
+    /** The end of each remedy for the misuse of a static field. */
+    static final String OR_OWN_STATICS = ", or start the process with its main class and without shareLibraries()";
     /** Threads that only wake each other must let time pass, too. */
     private static final int MAX_SWITCHES_IN_TURN = 1_000;
 
@@ -55,6 +58,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     private final List<Thread> shutdownHooks = new ArrayList<>();
     private final List<Object> pools = new ArrayList<>();
     private final Map<String, Object> singletons = new HashMap<>();
+    private @Nullable OwnState own;
     private int switchesInTurn;
     private @Nullable String uncaught;
     private Thread.@Nullable UncaughtExceptionHandler uncaughtHandler;
@@ -115,6 +119,9 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     @Override
     public void start(Thread thread) {
         ThreadHooks.checkAlive();
+        if (own != null) {
+            own.adopt(thread);
+        }
         SimulatedThread added = new SimulatedThread(thread, this, scheduler);
         scheduler.add(added);
         threads.add(added);
@@ -156,6 +163,9 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         SimulatedThread chosen = null;
         int candidates = 0;
         for (SimulatedThread thread : threads) {
+            if (thread.excludesOthers()) {
+                return thread.canRun() ? thread : null;
+            }
             if (thread.canRun() && (++candidates == 1 || random.named("schedule").nextInt(candidates) == 0)) {
                 chosen = thread;
             }
@@ -229,6 +239,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     /** Called after its threads were unwound. The Cleaner of a pool that stayed listed would keep the whole run. */
     void release() {
         pools.clear();
+        own = null;
         files.release();
     }
 
@@ -258,7 +269,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     public void onPoolUsed(Object pool) {
         if (pools.lastIndexOf(pool) < 0) {
             throw reject("uses a static thread pool, or that of another process",
-                    "create the pool in the process, so that a crash ends it");
+                    "create the pool in the process, so that a crash ends it" + OR_OWN_STATICS);
         }
     }
 
@@ -268,7 +279,8 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         Object blocker = LockSupport.getBlocker(outsider);
         if (blocker instanceof Condition && !Frames.lines(outsider.getStackTrace()).isEmpty()) {
             throw reject("hands work to the thread '" + outsider.getName() + "'",
-                    "start that thread in the process, not in a static initializer or before the test");
+                    "start that thread in the process, not in a static initializer or before the test"
+                            + OR_OWN_STATICS);
         }
     }
 
@@ -276,11 +288,39 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     void checkClientUse() {
         if (Baton.current() instanceof SimulatedThread user && (hasEnded() || user.process().world != world)) {
             throw user.process().reject("uses a network client of a process that has ended",
-                    "create the client in the process, and keep it in no static field");
+                    "create the client in the process, and keep it in no static field" + OR_OWN_STATICS);
         }
     }
 
     // ---- the environment ----
+
+    void setOwnState(OwnState state) {
+        own = state;
+    }
+
+    @Override
+    public @Nullable Properties properties() {
+        return own == null ? null : own.properties();
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return own == null ? Map.of() : own.environment();
+    }
+
+    @Override
+    public void onStaticRead(String fieldName, @Nullable Object value) {
+        if (own == null) {
+            observer.onStaticRead(fieldName, value);
+        }
+    }
+
+    @Override
+    public void onStaticWrite(String fieldName) {
+        if (own == null) {
+            observer.onStaticWrite(fieldName);
+        }
+    }
 
     @Override
     public <T> T singleton(Class<T> type, Supplier<T> factory) {

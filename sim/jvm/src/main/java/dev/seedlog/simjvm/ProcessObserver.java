@@ -3,6 +3,7 @@ package dev.seedlog.simjvm;
 import dev.seedlog.base.HostPort;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
+import org.jspecify.annotations.Nullable;
 
 /** Observes a Java process. It is called in the middle of a turn, so it must schedule any fault as an event. */
 public interface ProcessObserver {
@@ -61,5 +62,13 @@ public interface ProcessObserver {
 
     /** The process writes bytes to a connection that it has accepted. */
     default void onRespond(String caller, byte[] bytes) {
+    }
+
+    /** The application has read a static field that all processes share. A primitive value is null. */
+    default void onStaticRead(String fieldName, @Nullable Object value) {
+    }
+
+    /** The application has written such a field. */
+    default void onStaticWrite(String fieldName) {
     }
 }

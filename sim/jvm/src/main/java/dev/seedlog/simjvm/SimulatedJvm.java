@@ -1,5 +1,6 @@
 package dev.seedlog.simjvm;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.simjvm.agent.Agent;
 import dev.seedlog.simjvm.hook.Baton;
@@ -112,6 +113,11 @@ public final class SimulatedJvm implements AutoCloseable {
                 ended.release();
             }
         }
+    }
+
+    /** Lets a port of {@code localhost} lead to another machine, for each process that does not listen at it. */
+    public void forward(int localPort, HostPort to) {
+        hosts.forward(localPort, to);
     }
 
     /** Deletes the directory of a machine whose process has ended in an earlier event. */

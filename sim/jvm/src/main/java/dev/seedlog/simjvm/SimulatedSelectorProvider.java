@@ -26,7 +26,8 @@ final class SimulatedSelectorProvider extends SelectorProvider {
         SimulatedThread self = SimulatedThread.current();
         if (self.isInitializing()) {
             throw self.process().reject("creates a network client in a static initializer",
-                    "create it when the process starts, because static fields outlive a crash");
+                    "create it when the process starts, because static fields outlive a crash"
+                            + JavaProcess.OR_OWN_STATICS);
         }
         return self.process();
     }

@@ -56,6 +56,7 @@ final class SimulatedThread implements HookedThread {
     private boolean isInterrupted;
     private volatile boolean isKilled;
     private String localRandomUser = "";
+    private int ownInitializers;
     private int clockReads;
     private boolean isOfServer;
     private long idleNanos = MIN_IDLE_NANOS;
@@ -295,6 +296,19 @@ final class SimulatedThread implements HookedThread {
     @Override
     public void endInitializer() {
         initializers.pop();
+    }
+
+    @Override
+    public void countOwnInitializers(int change) {
+        ownInitializers += change;
+    }
+
+    /**
+     * Whether the other threads of its process must wait. The JVM would block one that uses a class in initialization,
+     * without passing on the baton. So they only run if the initializer waits for one of them.
+     */
+    boolean excludesOthers() {
+        return ownInitializers > 0 && wait != Wait.UNPARK && wait != Wait.SIGNAL && (wait != Wait.NOTHING || canRun());
     }
 
     @Override

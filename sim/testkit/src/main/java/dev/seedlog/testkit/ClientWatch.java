@@ -46,6 +46,7 @@ final class ClientWatch implements ProcessObserver {
 
     private final SimulatedRun run;
     private final Supervisor process;
+    private final CarriedStatics.Life statics;
     private final WireTap tap;
     /** The offsets that it has last asked to commit. Auto-commit repeats them while it is idle. */
     private final Map<Map.Entry<String, TopicPartition>, Long> lastOffsets = new HashMap<>();
@@ -56,6 +57,7 @@ final class ClientWatch implements ProcessObserver {
     ClientWatch(SimulatedRun run, Supervisor process) {
         this.run = run;
         this.process = process;
+        this.statics = run.statics().beginLife(process);
         this.tap = new WireTap(run.world(), APIS, Integer.MAX_VALUE, exchange -> {
             if (exchange.response() == null) {
                 onRequest(exchange.request());
@@ -87,6 +89,16 @@ final class ClientWatch implements ProcessObserver {
     @Override
     public void onAssertion(AssertionError created) {
         process.onAssertion(created);
+    }
+
+    @Override
+    public void onStaticRead(String fieldName, @Nullable Object value) {
+        statics.onRead(fieldName, value);
+    }
+
+    @Override
+    public void onStaticWrite(String fieldName) {
+        statics.onWrite(fieldName);
     }
 
     @Override

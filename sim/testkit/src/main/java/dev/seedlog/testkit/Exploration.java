@@ -6,10 +6,12 @@ import dev.seedlog.sim.page.RunRecording;
 import dev.seedlog.sim.replay.DeltaDebugging;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.simjvm.agent.Agent;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ final class Exploration {
     private final Iterator<FaultPlan> plans;
     private final boolean isOfProperty;
     private final long startNanos = System.nanoTime();
+    private final Set<String> warnings = new HashSet<>();
     private State state = State.EXPLORING;
     private FaultPlan next;
     /** The run that the next one repeats or shrinks. */
@@ -99,6 +102,8 @@ final class Exploration {
      * @throws AssertionError with the report, if the test has failed and no run follows
      */
     void accept(Outcome outcome) {
+        outcome.warnings().stream().filter(warnings::add)
+                .forEach(warning -> System.err.println("WARNING " + report.testName() + ": " + warning));
         if (state == State.SHRINKING) {
             onShrinkRun(outcome);
         } else if (outcome.failure() != null && (!outcome.failure().isShrinkable() || SimulatedJvm.isDebugged())) {

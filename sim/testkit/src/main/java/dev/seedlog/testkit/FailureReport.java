@@ -99,7 +99,8 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
     }
 
     private String howToRepeat(Outcome outcome) {
-        return "\n  repeat: " + repetition.apply(outcome.plan()) + "  # on " + Agent.jdk();
+        return outcome.warnings().stream().map(warning -> "\n  warning: " + warning).collect(Collectors.joining())
+                + "\n  repeat: " + repetition.apply(outcome.plan()) + "  # on " + Agent.jdk();
     }
 
     /** Writes all events and log lines, and returns the line that says where. */

@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param faults the random faults that were injected, in words
  * @param journal its events
  * @param stalls lines about the groups that are behind at the end of a failed run
+ * @param warnings the reasons why its verdict may be wrong
  * @param failedAssumption the exception that has skipped the rest of the run
  */
 record Outcome(FaultPlan plan, @Nullable Failure failure, long endNanos, long hash, List<String> faults,
-        Journal journal, List<String> stalls, @Nullable RuntimeException failedAssumption) {
+        Journal journal, List<String> stalls, List<String> warnings,
+        @Nullable RuntimeException failedAssumption) {
 
     /**
      * The reason why a run failed.

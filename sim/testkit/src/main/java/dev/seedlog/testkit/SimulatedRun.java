@@ -40,6 +40,8 @@ final class SimulatedRun implements DriverAccess {
     /** Longer than a rebalance with Kafka's defaults, which waits five minutes for a lost member. */
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+    /** Many applications have {@code localhost:9092} as their default. */
+    private static final int KAFKA_PORT = 9092;
     private static final String LIMIT_PROPERTY = "seedlog.virtual.minutes";
     private static final Duration MAX_DURATION = Duration.ofDays(20);
     private static final long MIN_POLL_NANOS = Nanos.ofMillis(10);
@@ -55,6 +57,7 @@ final class SimulatedRun implements DriverAccess {
     private final Journal journal;
     private final Traffic traffic = new Traffic();
     private final DatabaseServer databases = new DatabaseServer(this);
+    private final CarriedStatics statics = new CarriedStatics();
     private final Stalls stalls;
     private final RandomFaults faults;
     private final Simulation simulation;
@@ -100,6 +103,7 @@ final class SimulatedRun implements DriverAccess {
             }
             return new Outcome(plan, failure, world().nowNanos(), world().trace().hash(), faults.injected(), journal,
                     failure == null ? List.of() : stalls.describe(journal.records(), cluster.timeline().memberNames()),
+                    statics.warnings(),
                     failure == null && thrown instanceof RuntimeException aborted ? aborted : null);
         }
     }
@@ -110,6 +114,7 @@ final class SimulatedRun implements DriverAccess {
         }
         cluster.oracle().observeRecords(journal.records());
         cluster.start();
+        jvm().forward(KAFKA_PORT, cluster.brokerAddresses().get(0));
         cluster.timeline().observe(this::onEvent);
     }
 
@@ -294,6 +299,10 @@ final class SimulatedRun implements DriverAccess {
 
     DatabaseServer databases() {
         return databases;
+    }
+
+    CarriedStatics statics() {
+        return statics;
     }
 
     Stalls stalls() {

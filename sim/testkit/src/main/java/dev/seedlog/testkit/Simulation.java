@@ -2,6 +2,7 @@ package dev.seedlog.testkit;
 
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.oracle.ReplicaWatch;
+import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.testkit.Supervisor.Role;
 import java.time.Duration;
 import java.util.List;
@@ -46,13 +47,28 @@ public final class Simulation extends DrivenCluster {
     }
 
     /**
-     * Starts a process. Its main method must create all clients and threads that a crash should end.
+     * Starts a process from a lambda, which must create all clients and threads that a crash should end. This is the
+     * quick way, but static fields and system properties survive a crash.
      *
      * @param name its name in reports, and its host name
      * @throws IllegalArgumentException if the name is taken
      */
     public SimulatedProcess process(String name, SimulatedProcess.Main main) {
         return new SimulatedProcess(run, run.call(() -> run.start(name, Role.APPLICATION, main::run)));
+    }
+
+    /**
+     * Starts a process from a main class. A crash erases its static fields and system properties, as {@link
+     * JavaCommand} describes.
+     */
+    public SimulatedProcess process(String name, Class<?> mainClass, String... arguments) {
+        return process(name, JavaCommand.of(mainClass, arguments));
+    }
+
+    /** Starts a process from a main class, with further options. */
+    public SimulatedProcess process(String name, JavaCommand command) {
+        SimulatedJvm.Main main = command.toMain();
+        return new SimulatedProcess(run, run.call(() -> run.start(name, Role.APPLICATION, main)));
     }
 
     /**

@@ -24,29 +24,34 @@ final class ClassRewriter extends ClassVisitor {
             Type.getDescriptor(AtomicLong.class), Type.getDescriptor(Random.class));
     private static final StaticCall BEGIN_INITIALIZER = StaticCall.of(StaticFields.class, "beginInitializer");
     private static final StaticCall END_INITIALIZER = StaticCall.of(StaticFields.class, "endInitializer");
+    private static final StaticCall BEGIN_OWN_INITIALIZER = StaticCall.of(StaticFields.class, "beginOwnInitializer");
+    private static final StaticCall END_OWN_INITIALIZER = StaticCall.of(StaticFields.class, "endOwnInitializer");
     private static final StaticCall REGISTER = StaticCall.of(StaticFields.class, "register");
 
     private final String className;
     private final int version;
     private final Treatment treatment;
+    private final StaticsScope scope;
     private final HookTable hooks;
     /** The descriptors of the static counters and generators, by name. */
     private final Map<String, String> resetFields = new LinkedHashMap<>();
 
-    private ClassRewriter(ClassWriter writer, String className, int version, Treatment treatment, HookTable hooks) {
+    private ClassRewriter(ClassWriter writer, String className, int version, Treatment treatment, StaticsScope scope,
+            HookTable hooks) {
         super(Opcodes.ASM9, writer);
         this.className = className;
         this.version = version;
         this.treatment = treatment;
+        this.scope = scope;
         this.hooks = hooks;
     }
 
-    static byte[] rewrite(byte[] original, Treatment treatment, HookTable hooks) {
+    static byte[] rewrite(byte[] original, Treatment treatment, StaticsScope scope, HookTable hooks) {
         short version = ByteBuffer.wrap(original).getShort(VERSION_POSITION);
         // The user's class path decides the version of ASM, and an older one rejects newer class files unseen.
         ClassReader reader = new ClassReader(withVersion(original.clone(), Math.min(version, Opcodes.V16)));
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(new ClassRewriter(writer, reader.getClassName(), version, treatment, hooks), 0);
+        reader.accept(new ClassRewriter(writer, reader.getClassName(), version, treatment, scope, hooks), 0);
         return withVersion(writer.toByteArray(), version);
     }
 
@@ -81,7 +86,10 @@ final class ClassRewriter extends ClassVisitor {
         if (locks) {
             code = asSynchronizedBlock(code, (access & Opcodes.ACC_STATIC) != 0);
         } else if (isApplication && name.equals("<clinit>")) {
-            code = asInitializer(code);
+            code = scope == StaticsScope.LIFE ? asOwnInitializer(code) : asInitializer(code);
+        }
+        if (isApplication && scope == StaticsScope.APPLICATION && !name.equals("<clinit>")) {
+            code = new StaticAccessRewriter(code);
         }
         if (extent.includes(Treatment.BLOCKS)) {
             code = new UnwindRewriter(code, isApplication);
@@ -116,6 +124,20 @@ final class ClassRewriter extends ClassVisitor {
                     next.visitVarInsn(Opcodes.ALOAD, 0);
                 }
                 next.visitInsn(opcode);
+            }
+        };
+    }
+
+    private MethodVisitor asOwnInitializer(MethodVisitor next) {
+        return new TryFinally(next, version, new Object[0]) {
+            @Override
+            void writeBegin() {
+                BEGIN_OWN_INITIALIZER.write(next);
+            }
+
+            @Override
+            void writeFinally() {
+                END_OWN_INITIALIZER.write(next);
             }
         };
     }

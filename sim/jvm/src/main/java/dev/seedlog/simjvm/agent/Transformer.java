@@ -40,7 +40,9 @@ final class Transformer implements ClassFileTransformer {
         // The hooks and the rewriters load their own classes now, because a class cannot load while it is rewritten.
         NativeThreads.unpark(Thread.currentThread());
         NativeThreads.park(false, 1);
-        ClassRewriter.rewrite(Agent.classFile("java/lang/Thread"), Treatment.APPLICATION, transformer.hooks);
+        ClassRewriter.rewrite(Agent.classFile("java/lang/Thread"), Treatment.APPLICATION, StaticsScope.APPLICATION,
+                transformer.hooks);
+        StaticsScope.of(Transformer.class.getClassLoader(), Transformer.class.getProtectionDomain());
         FileHooks.markTemporaryDirectory();
         LogHooks.filterLoggers(logger -> NodeLogger.wrap(logger));
 
@@ -56,6 +58,10 @@ final class Transformer implements ClassFileTransformer {
         return Treatment.of(name, loader) != Treatment.NAMED_METHODS || hooks.hasMethodsOf(name);
     }
 
+    private byte[] rewrite(@Nullable ClassLoader loader, String name, ProtectionDomain domain, byte[] bytes) {
+        return ClassRewriter.rewrite(bytes, Treatment.of(name, loader), StaticsScope.of(loader, domain), hooks);
+    }
+
     @Override
     public byte @Nullable [] transform(@Nullable ClassLoader loader, @Nullable String name,
             @Nullable Class<?> redefined,
@@ -64,7 +70,10 @@ final class Transformer implements ClassFileTransformer {
             return null;
         }
         try {
-            return ClassRewriter.rewrite(bytes, Treatment.of(name, loader), hooks);
+            ClassFile file = redefined == null && loader instanceof ProcessClassLoader own
+                    ? own.ownFile(name.replace('/', '.')) : null;
+            return file == null ? rewrite(loader, name, domain, bytes)
+                    : file.rewrittenBy(() -> rewrite(loader, name, domain, bytes));
         } catch (RuntimeException | LinkageError e) {
             // The JVM would drop the exception silently.
             System.err.println("Seedlog cannot rewrite " + name + ", so its clocks and locks are not simulated: " + e);

@@ -6,6 +6,8 @@ import java.net.InetAddress;
 import java.net.SocketImplFactory;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,16 @@ public interface HookedProcess {
 
     /** Fails the run, because the caller does something that is not simulated. It does not return. */
     Error reject(String action, String remedy);
+
+    /** The system properties of this life; null if it has those of the JVM. */
+    @Nullable Properties properties();
+
+    /** The environment variables that it has besides those of the JVM. */
+    Map<String, String> environment();
+
+    void onStaticRead(String fieldName, @Nullable Object value);
+
+    void onStaticWrite(String fieldName);
 
     HookedFiles files();
 

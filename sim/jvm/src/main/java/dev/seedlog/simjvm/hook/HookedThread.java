@@ -27,6 +27,9 @@ public interface HookedThread {
 
     void endInitializer();
 
+    /** Changes the number of initializers in progress whose classes belong to its process. These are simulated. */
+    void countOwnInitializers(int change);
+
     long nanoTime();
 
     long epochMs();

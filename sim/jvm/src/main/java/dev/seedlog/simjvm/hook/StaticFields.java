@@ -70,6 +70,34 @@ public final class StaticFields {
         }
     }
 
+    /** Called at the start of the static initializer of a class that belongs to one life of a process. */
+    public static void beginOwnInitializer() {
+        if (Baton.isHeld()) {
+            Baton.require().countOwnInitializers(1);
+        }
+    }
+
+    /** Called at its end, even if it throws. */
+    public static void endOwnInitializer() {
+        if (Baton.isHeld()) {
+            Baton.require().countOwnInitializers(-1);
+        }
+    }
+
+    /** Called when a shared class of the application has read a static field. A primitive value is null. */
+    public static void onRead(@Nullable Object value, String fieldName) {
+        if (Baton.isScheduled()) {
+            Baton.require().process().onStaticRead(fieldName, value);
+        }
+    }
+
+    /** Called when such a class has written one. */
+    public static void onWrite(String fieldName) {
+        if (Baton.isScheduled()) {
+            Baton.require().process().onStaticWrite(fieldName);
+        }
+    }
+
     /** A number that an initializer has taken stays in use, such as the slot of a thread-local variable. */
     private static void keepChangesOfInitializers(HookedThread self) {
         for (Counter counter : COUNTERS) {

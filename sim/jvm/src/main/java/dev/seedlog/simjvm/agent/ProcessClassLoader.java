@@ -1,0 +1,82 @@
+package dev.seedlog.simjvm.agent;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Defines the classes of the test's class path again for one life of a process, which so has static fields of its own.
+ * Their static initializers are simulated like other code, so the threads that they start end with the process.
+ *
+ * <p>A shared class sees only the test's classes. So the shared ones must include all types in their signatures.
+ */
+public final class ProcessClassLoader extends URLClassLoader {
+    /** The kit reads the objects of Kafka's clients, logging is bound once, and a JVM loads a native library once. */
+    private static final List<String> SHARED = List.of("org.apache.kafka.clients.", "org.apache.kafka.common.",
+            "org.apache.kafka.server.", "org.apache.kafka.shaded.", "org.apache.kafka.streams.", "ch.qos.logback.",
+            "org.apache.logging.", "org.rocksdb.", "org.xerial.snappy.", "com.github.luben.zstd.", "net.jpountz.",
+            "com.sun.jna.");
+
+    private final Predicate<String> isShared;
+    private final boolean sharesLibraries;
+
+    /**
+     * Creates a loader without classes.
+     *
+     * @param isShared selects further classes of the test by their names
+     * @param sharesLibraries whether only the classes in directories are defined again
+     */
+    public ProcessClassLoader(ClassLoader ofTest, Predicate<String> isShared, boolean sharesLibraries) {
+        super(new URL[0], ofTest);
+        this.isShared = isShared;
+        this.sharesLibraries = sharesLibraries;
+    }
+
+    /** Whether a loader is of this kind, or descends from one. */
+    static boolean isAbove(@Nullable ClassLoader loader) {
+        return loader != null && (loader instanceof ProcessClassLoader || isAbove(loader.getParent()));
+    }
+
+    @Override
+    protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        Class<?> loaded = findLoadedClass(name);
+        if (loaded != null) {
+            return loaded;
+        }
+        ClassFile file = ownFile(name);
+        if (file == null) {
+            return loadShared(name);
+        }
+        ClassFile.Origin origin = file.origin();
+        String packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        if (origin.manifest() != null && getDefinedPackage(packageName) == null) {
+            definePackage(packageName, origin.manifest(), origin.source().getLocation());
+        }
+        return defineClass(name, file.bytes(), 0, file.bytes().length, origin.source());
+    }
+
+    /** A proxy that the test has generated for a class does not fit the process's copy of that class. */
+    private Class<?> loadShared(String name) throws ClassNotFoundException {
+        int nested = name.indexOf('$');
+        if (nested > 0 && !isShared.test(name) && ownFile(name.substring(0, nested)) != null) {
+            throw new ClassNotFoundException(name);
+        }
+        return getParent().loadClass(name);
+    }
+
+    /** The file of a class that this loader defines; null for a shared or a generated class. */
+    @Nullable ClassFile ownFile(String name) {
+        if (name.startsWith("java.") || Treatment.of(name.replace('.', '/'), this) != Treatment.APPLICATION
+                || SHARED.stream().anyMatch(name::startsWith) || isShared.test(name)) {
+            return null;
+        }
+        return ClassFile.find(getParent(), name).filter(file -> switch (file.origin().kind()) {
+            case DIRECTORY -> true;
+            case LIBRARY -> !sharesLibraries;
+            // A database in memory lives in the static fields of its driver.
+            case JDBC_DRIVER -> false;
+        }).orElse(null);
+    }
+}

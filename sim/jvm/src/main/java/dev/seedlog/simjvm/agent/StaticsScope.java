@@ -1,0 +1,24 @@
+package dev.seedlog.simjvm.agent;
+
+import java.net.URL;
+import java.security.ProtectionDomain;
+import org.jspecify.annotations.Nullable;
+
+/** The users of a class's static fields, which decides how its initializer and its accesses are rewritten. */
+public enum StaticsScope {
+    /** All processes and runs share those of a library. Its initializer runs once, so outside of the simulation. */
+    LIBRARY,
+    /** The same, for the application's own classes. Their accesses are watched for state that outlives a crash. */
+    APPLICATION,
+    /** They belong to one life of a process. */
+    LIFE;
+
+    /** The scope of a class. The application's classes are those in a directory. */
+    public static StaticsScope of(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain) {
+        if (ProcessClassLoader.isAbove(loader)) {
+            return LIFE;
+        }
+        URL location = domain == null || domain.getCodeSource() == null ? null : domain.getCodeSource().getLocation();
+        return location != null && location.getPath().endsWith("/") ? APPLICATION : LIBRARY;
+    }
+}

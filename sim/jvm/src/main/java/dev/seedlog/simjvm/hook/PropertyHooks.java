@@ -1,0 +1,81 @@
+package dev.seedlog.simjvm.hook;
+
+import dev.seedlog.simjvm.hook.Hook.At;
+import java.net.URL;
+import java.net.URLStreamHandlerFactory;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/** The system properties and the environment of a process that has its own. */
+public final class PropertyHooks {
+    private static final String SYSTEM = "java/lang/System.";
+    private static final String STRING = "Ljava/lang/String;";
+
+    private static volatile boolean isFactoryOfProcess;
+
+    private PropertyHooks() {
+    }
+
+    /** The initializer of a shared class serves all processes, so it sees the properties of the JVM. */
+    public static boolean hasOwn() {
+        return Baton.isScheduled() && Baton.require().process().properties() != null;
+    }
+
+    @Hook(at = At.BODY, of = SYSTEM + "getProperties", when = "hasOwn", in = PropertyHooks.class)
+    public static Properties all() {
+        return Objects.requireNonNull(Baton.require().process().properties());
+    }
+
+    @Hook(at = At.BODY, of = SYSTEM + "getProperty(" + STRING + ")" + STRING, when = "hasOwn", in = PropertyHooks.class)
+    public static @Nullable String get(String name) {
+        return all().getProperty(name);
+    }
+
+    @Hook(at = At.BODY, of = SYSTEM + "getProperty(" + STRING + STRING + ")" + STRING, when = "hasOwn",
+            in = PropertyHooks.class)
+    public static String getOrDefault(String name, String otherwise) {
+        return all().getProperty(name, otherwise);
+    }
+
+    @Hook(at = At.BODY, of = SYSTEM + "setProperty", when = "hasOwn", in = PropertyHooks.class)
+    public static @Nullable String set(String name, String value) {
+        return (String) all().setProperty(name, value);
+    }
+
+    @Hook(at = At.BODY, of = SYSTEM + "clearProperty", when = "hasOwn", in = PropertyHooks.class)
+    public static @Nullable String clear(String name) {
+        return (String) all().remove(name);
+    }
+
+    @Hook(at = At.RESULT, of = SYSTEM + "getenv()Ljava/util/Map;")
+    public static Map<String, String> environment(Map<String, String> ofJvm) {
+        if (!hasOwn()) {
+            return ofJvm;
+        }
+        Map<String, String> all = new HashMap<>(ofJvm);
+        all.putAll(Baton.require().process().environment());
+        return Collections.unmodifiableMap(all);
+    }
+
+    @Hook(at = At.BODY, of = SYSTEM + "getenv(" + STRING + ")" + STRING, when = "hasOwn", in = PropertyHooks.class)
+    public static @Nullable String variable(String name) {
+        return System.getenv().get(name);
+    }
+
+    /** A JVM accepts one factory, and each life of a web server has its own copy. That of the first serves them all. */
+    @Hook(at = At.CALL, of = "java/net/URL.setURLStreamHandlerFactory(Ljava/net/URLStreamHandlerFactory;)V")
+    public static void setUrlHandlers(URLStreamHandlerFactory factory) {
+        try {
+            URL.setURLStreamHandlerFactory(factory);
+            isFactoryOfProcess = Baton.isHeld();
+        } catch (Error alreadySet) {
+            if (!Baton.isHeld() && !isFactoryOfProcess) {
+                throw alreadySet;
+            }
+        }
+    }
+}

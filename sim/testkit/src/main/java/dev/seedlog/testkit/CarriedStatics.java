@@ -1,0 +1,104 @@
+package dev.seedlog.testkit;
+
+import dev.seedlog.simjvm.Frames;
+import dev.seedlog.simjvm.agent.StaticsScope;
+import dev.seedlog.simjvm.hook.ThreadHooks;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds static fields whose state a process takes from an earlier life, although a real crash would have erased it. A
+ * field counts if that life has assigned it, or if its collections or counters have changed since that life first read
+ * it. A field that the test uses too is a fake, and is meant to survive.
+ */
+final class CarriedStatics {
+    /** A singleton may keep its collections in further objects. */
+    private static final int MAX_DEPTH = 2;
+
+    /** The fingerprints at the first use by a process, by process and field. An assigned field has none. */
+    private final Map<List<String>, OptionalLong> firstSeen = new HashMap<>();
+    private final Map<String, String> processByCarriedField = new TreeMap<>();
+    private final Set<String> ofTest = new HashSet<>();
+
+    /** The accesses of one life of a process. Only its first one to each field can meet old state. */
+    final class Life {
+        private final String process;
+        private final Set<String> used;
+
+        private Life(String process, Set<String> used) {
+            this.process = process;
+            this.used = used;
+        }
+
+        void onRead(String field, @Nullable Object value) {
+            if (used.add(field) && used != ofTest) {
+                OptionalLong now = OptionalLong.of(fingerprint(value, MAX_DEPTH));
+                if (!firstSeen.computeIfAbsent(List.of(process, field), unseen -> now).equals(now)) {
+                    processByCarriedField.putIfAbsent(field, process);
+                }
+            }
+        }
+
+        void onWrite(String field) {
+            used.add(field);
+            firstSeen.put(List.of(process, field), OptionalLong.empty());
+        }
+    }
+
+    Life beginLife(Supervisor process) {
+        return new Life(process.name(), process.role() == Supervisor.Role.TEST ? ofTest : new HashSet<>());
+    }
+
+    /** A sentence for each field that has carried state. */
+    List<String> warnings() {
+        return processByCarriedField.entrySet().stream().filter(each -> !ofTest.contains(each.getKey()))
+                .map(each -> "The static field " + each.getKey() + " has kept its state across the end of process "
+                        + each.getValue() + ". A real crash erases it: start the process with its main class.")
+                .toList();
+    }
+
+    private static long fingerprint(@Nullable Object value, int depth) {
+        if (value instanceof Collection || value instanceof Map) {
+            // A blocked thread may hold the monitor of a synchronized collection.
+            ThreadHooks.beforeMonitorEnter(value);
+            return value instanceof Map<?, ?> map ? map.size() : ((Collection<?>) value).size();
+        } else if (value instanceof Number number) {
+            return number.longValue();
+        } else if (value instanceof Boolean || value instanceof AtomicBoolean || value instanceof CharSequence) {
+            return value.toString().hashCode();
+        } else if (value instanceof AtomicReference<?> reference && depth > 0) {
+            return fingerprint(reference.get(), depth - 1);
+        }
+        return value == null || depth == 0 || !isOfApplication(value.getClass()) ? 0 : ofFields(value, depth - 1);
+    }
+
+    private static boolean isOfApplication(Class<?> type) {
+        return StaticsScope.of(type.getClassLoader(), type.getProtectionDomain()) == StaticsScope.APPLICATION
+                && Frames.isApplication(type.getName());
+    }
+
+    private static long ofFields(Object owner, int depth) {
+        long sum = 0;
+        for (Field field : owner.getClass().getDeclaredFields()) {
+            if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+                try {
+                    sum = 31 * sum + fingerprint(field.get(owner), depth);
+                } catch (IllegalAccessException e) {
+                    throw new IllegalStateException(field + " was made accessible", e);
+                }
+            }
+        }
+        return sum;
+    }
+}
