@@ -157,7 +157,8 @@ public final class UpdateFeaturesHandler {
         checkSupport(update, "this controller", supported.range(update.feature()), "");
         for (BrokerImage broker : image.cluster().brokers().values()) {
             checkSupport(update, "broker " + broker.id(), broker.supported(update.feature()),
-                    "; start it with a release that has the level, or unregister it");
+                    (broker.isSeedlog() ? "; start it with a release that has the level"
+                            : "; it last ran Kafka, so start it with Seedlog") + ", or unregister it if it is gone");
         }
         if (update.feature().equals(SupportedFeatures.SEEDLOG)) {
             String problem = SeedlogFeature.problem(image, otherVoters, update.maxVersionLevel());

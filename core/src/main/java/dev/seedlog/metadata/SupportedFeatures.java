@@ -87,7 +87,7 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
         if (feature.equals(SEEDLOG)) {
             return "Use a later release of Seedlog";
         }
-        String command = "While Kafka runs, use 'kafka-features.sh --bootstrap-server HOST:PORT ";
+        String command = "While Kafka runs on this node, use 'kafka-features.sh --bootstrap-server HOST:PORT ";
         if (level < range.min()) {
             return command + "upgrade --feature " + feature + "=" + range.min() + "'";
         }

@@ -61,6 +61,19 @@ class StatusCommandTest {
 
     @Test
     @Tag("slow")
+    void aControllerThatHasJustStoppedIsUnreachable() {
+        try (RealCluster cluster = ClusterDriver.real().controllers(3).brokers(1).start()) {
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "status").status() == ExitStatus.OK);
+            int active = cluster.activeController().id();
+            int id = cluster.nodes().stream().filter(node -> node.isController() && node.id() != active).findFirst()
+                    .orElseThrow().kill().id();
+
+            assertHas(CommandRun.of(cluster, "status").out(), "PROBLEMS controller " + id + " is unreachable");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void aBrokerThatHangsIsUnreachableBeforeItIsFenced() {
         try (RealCluster cluster = ClusterDriver.real().controllers(1).brokers(2)
                 .config("broker.session.timeout.ms", "600000").start()) {

@@ -31,6 +31,7 @@ public final class ClusterStatus {
 
     /** A node that has not responded or fetched for this long counts as unreachable. An election is shorter. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
+    private static final long FETCH_POLL_MS = 100;
     private static final int MAX_PARTITION_ROWS = 20;
     private static final String SEEDLOG = "Seedlog";
     private static final String KAFKA = "Kafka";
@@ -95,7 +96,7 @@ public final class ClusterStatus {
         addStore(details);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
         // This request is last: without an active controller, it blocks its connection.
-        Object leader = addQuorum(session.start("describe the quorum", QuorumCalls.describe(), maxWait));
+        Object leader = addQuorum(describeQuorum());
         addUnhealthy(unhealthy, listsAll);
         report.field("HEALTH", isHealthy() ? "healthy" : "unhealthy")
                 .field("PROBLEMS", new Cell(isHealthy() ? "none" : String.join("; ", problems), problems))
@@ -185,12 +186,12 @@ public final class ClusterStatus {
             problems.add("no active controller responds");
             return null;
         }
-        QuorumCalls.Quorum quorum = described.get();
-        long nowMs = quorum.voters().stream().mapToLong(QuorumCalls.Replica::lastFetchMs).max().orElse(0);
+        long askedMs = nowMsOf(described.get());
+        QuorumCalls.Quorum quorum = awaitFetches(described.get(), askedMs);
         for (QuorumCalls.Replica voter : quorum.voters().stream()
                 .sorted(Comparator.comparingInt(QuorumCalls.Replica::id)).toList()) {
             String state = voter.id() == quorum.leaderId() ? "leader"
-                    : nowMs - voter.lastFetchMs() > MAX_SILENCE.toMillis() ? UNREACHABLE : "follower";
+                    : voter.lastFetchMs() < askedMs ? UNREACHABLE : "follower";
             if (state.equals(UNREACHABLE)) {
                 problems.add("controller " + voter.id() + " is " + state);
             }
@@ -200,6 +201,35 @@ public final class ClusterStatus {
                     software.get(voter.id()));
         }
         return new Cell(quorum.leaderId() + " (epoch " + quorum.leaderEpoch() + ")", quorum.leaderId());
+    }
+
+    private static long nowMsOf(QuorumCalls.Quorum quorum) {
+        return quorum.voters().stream().mapToLong(QuorumCalls.Replica::lastFetchMs).max().orElse(0);
+    }
+
+    /**
+     * Describes the quorum until each voter has fetched again or is silent for too long. One that has just stopped must
+     * not pass for healthy, because a rolling restart would then stop the next one.
+     */
+    private QuorumCalls.Quorum awaitFetches(QuorumCalls.Quorum first, long askedMs) {
+        QuorumCalls.Quorum quorum = first;
+        for (long waitedMs = 0; waitedMs < maxWait.toMillis(); waitedMs += FETCH_POLL_MS) {
+            long minMs = nowMsOf(quorum) - MAX_SILENCE.toMillis();
+            if (quorum.voters().stream().noneMatch(each -> each.lastFetchMs() >= minMs && each.lastFetchMs() < askedMs)
+                    || !session.sleep(FETCH_POLL_MS)) {
+                break;
+            }
+            Pending<QuorumCalls.Quorum> next = describeQuorum();
+            if (next.error() != ErrorCode.NONE) {
+                break;
+            }
+            quorum = next.get();
+        }
+        return quorum;
+    }
+
+    private Pending<QuorumCalls.Quorum> describeQuorum() {
+        return session.start("describe the quorum", QuorumCalls.describe(), maxWait);
     }
 
     private void addUnhealthy(List<UnhealthyPartition> unhealthy, boolean listsAll) {
