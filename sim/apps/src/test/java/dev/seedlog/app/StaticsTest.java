@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.seedlog.testkit.JavaCommand;
 import dev.seedlog.testkit.SimulatedProcess;
 import dev.seedlog.testkit.Simulation;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.management.NotificationEmitter;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -30,6 +33,7 @@ class StaticsTest {
     /** The processes' only way to the test. */
     public static final class Seen {
         public static final List<String> LINES = new ArrayList<>();
+        public static final List<WeakReference<ClassLoader>> LOADERS = new ArrayList<>();
 
         private Seen() {
         }
@@ -130,6 +134,31 @@ class StaticsTest {
     @Test
     void aStaticProducerReachesTheClusterAtKafkasDefaultAddress() {
         assertTwoLivesSee(JavaCommand.of(Sending.class), "orders");
+    }
+
+    interface Caching {
+        ClassValue<Object> CACHE = new ClassValue<>() {
+            @Override
+            protected Object computeValue(Class<?> type) {
+                return this;
+            }
+        };
+
+        static void main(String[] arguments) {
+            CACHE.get(String.class);
+            ((NotificationEmitter) ManagementFactory.getMemoryMXBean())
+                    .addNotificationListener((notification, handback) -> {}, null, null);
+            Seen.LOADERS.add(new WeakReference<>(Caching.class.getClassLoader()));
+        }
+    }
+
+    @Test
+    void theJvmDoesNotKeepTheClassesOfAnEarlierRun() {
+        SMALL.run(sim -> sim.process("app", JavaCommand.of(Caching.class).share(Seen.class)).awaitExit());
+        SMALL.run(sim -> {});
+        System.gc();
+
+        assertNull(Seen.LOADERS.get(0).get());
     }
 
     @Test

@@ -38,6 +38,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +59,12 @@ class ThreadsTest {
             runs.add(seen.toString());
         });
         return runs;
+    }
+
+    @Test
+    void aStartThatReadsTheClockOftenIsNotInterrupted() {
+        SMALL.run(sim -> sim.process("app", () -> assertEquals(1,
+                LongStream.generate(System::nanoTime).limit(10_000).distinct().count())).awaitExit());
     }
 
     @Test

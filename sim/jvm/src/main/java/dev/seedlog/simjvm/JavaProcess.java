@@ -239,7 +239,11 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     /** Called after its threads were unwound. The Cleaner of a pool that stayed listed would keep the whole run. */
     void release() {
         pools.clear();
-        own = null;
+        singletons.clear();
+        if (own != null) {
+            own.classes().release();
+            own = null;
+        }
         files.release();
     }
 
@@ -306,6 +310,13 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     @Override
     public Map<String, String> environment() {
         return own == null ? Map.of() : own.environment();
+    }
+
+    @Override
+    public void onClassValue(ClassValue<?> values, Class<?> type) {
+        if (own != null) {
+            own.classes().onClassValue(values, type);
+        }
     }
 
     @Override

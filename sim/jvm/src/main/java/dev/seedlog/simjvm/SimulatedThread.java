@@ -27,6 +27,11 @@ final class SimulatedThread implements HookedThread {
 
     /** A thread that reads the clock this often without blocking is taken to wait for it, as Kafka Streams does. */
     private static final int MAX_CLOCK_READS = 2_000;
+    /**
+     * The same for a main thread, the first time. The start of a framework reads it thousands of times, and more often
+     * in a cold JVM, so a switch would come at another place in each run.
+     */
+    private static final int MAX_CLOCK_READS_IN_START = 100_000;
     /** The same for the task of a server. H2 retries a whole statement in a loop while its key is locked. */
     private static final int MAX_CLOCK_READS_IN_TASK = 32;
     private static final int MAX_ENTERED = 16;
@@ -58,6 +63,7 @@ final class SimulatedThread implements HookedThread {
     private String localRandomUser = "";
     private int ownInitializers;
     private int clockReads;
+    private int maxClockReads;
     private boolean isOfServer;
     private long idleNanos = MIN_IDLE_NANOS;
 
@@ -65,6 +71,7 @@ final class SimulatedThread implements HookedThread {
         this.thread = thread;
         this.process = process;
         this.scheduler = scheduler;
+        this.maxClockReads = process.threads().isEmpty() ? MAX_CLOCK_READS_IN_START : MAX_CLOCK_READS;
         this.timeout = process.env().timers().create("thread", () -> wait = Wait.NOTHING);
     }
 
@@ -322,7 +329,8 @@ final class SimulatedThread implements HookedThread {
     }
 
     private Clock readClock() {
-        if (++clockReads > MAX_CLOCK_READS) {
+        if (++clockReads > maxClockReads) {
+            maxClockReads = MAX_CLOCK_READS;
             block(Wait.TIME, Nanos.ofMillis(1));
         } else if (isOfServer && clockReads > MAX_CLOCK_READS_IN_TASK) {
             yieldTurn();

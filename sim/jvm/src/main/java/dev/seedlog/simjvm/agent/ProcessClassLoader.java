@@ -1,8 +1,12 @@
 package dev.seedlog.simjvm.agent;
 
+import java.beans.Introspector;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.ResourceBundle;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,7 @@ public final class ProcessClassLoader extends URLClassLoader {
             "com.sun.jna.");
 
     private final Predicate<String> isShared;
+    private final List<Map.Entry<ClassValue<?>, Class<?>>> valuesInSharedClasses = new ArrayList<>();
     private final boolean sharesLibraries;
 
     /**
@@ -64,6 +69,20 @@ public final class ProcessClassLoader extends URLClassLoader {
             throw new ClassNotFoundException(name);
         }
         return getParent().loadClass(name);
+    }
+
+    /** Notes a value of one of its classes in a shared class, which would keep this loader for ever (JDK-8136353). */
+    public void onClassValue(ClassValue<?> values, Class<?> type) {
+        if (values.getClass().getClassLoader() == this && type.getClassLoader() != this) {
+            valuesInSharedClasses.add(Map.entry(values, type));
+        }
+    }
+
+    /** Removes its classes from the JDK's caches, so that the JVM can unload them. */
+    public void release() {
+        valuesInSharedClasses.forEach(each -> each.getKey().remove(each.getValue()));
+        ResourceBundle.clearCache(this);
+        Introspector.flushCaches();
     }
 
     /** The file of a class that this loader defines; null for a shared or a generated class. */

@@ -37,6 +37,9 @@ public interface HookedProcess {
     /** The environment variables that it has besides those of the JVM. */
     Map<String, String> environment();
 
+    /** The process stores a value in a class. */
+    void onClassValue(ClassValue<?> values, Class<?> type);
+
     void onStaticRead(String fieldName, @Nullable Object value);
 
     void onStaticWrite(String fieldName);

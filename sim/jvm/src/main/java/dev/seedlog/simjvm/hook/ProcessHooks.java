@@ -73,6 +73,21 @@ public final class ProcessHooks {
                 : ManagementFactory.getPlatformMBeanServer();
     }
 
+    /** The JVM's collectors and its logging outlive a process. They would keep its memory, and call it after its end. */
+    @Hook(at = At.BODY, when = "isScheduled", of = {"sun/management/NotificationEmitterSupport.addNotificationListener",
+        "sun/management/NotificationEmitterSupport.removeNotificationListener",
+        "ch/qos/logback/classic/LoggerContext.addListener", "ch/qos/logback/classic/LoggerContext.addTurboFilter"})
+    public static void skipListener() {
+        // A process sees neither real collections nor the log lines of others.
+    }
+
+    @Hook(at = At.ENTRY, of = "java/lang/ClassValue.getFromHashMap")
+    public static void onClassValue(ClassValue<?> values, Class<?> type) {
+        if (Baton.isHeld()) {
+            process().onClassValue(values, type);
+        }
+    }
+
     @Hook(at = At.READ, of = {CONCURRENT + "ForkJoinPool.common", CONCURRENT + "CompletableFuture.ASYNC_POOL",
         "jdk/internal/net/http/HttpClientImpl.ASYNC_POOL"})
     public static Executor commonPool(Executor shared) {

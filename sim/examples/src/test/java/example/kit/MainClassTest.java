@@ -1,0 +1,24 @@
+package example.kit;
+
+import static java.time.Duration.ofSeconds;
+
+import dev.seedlog.testkit.Moment;
+import dev.seedlog.testkit.SimulatedTest;
+import dev.seedlog.testkit.Simulation;
+import example.listener.ReceiptApplication;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+
+/** Spring Boot starts with classes of its own in each life, and finds the cluster at its default address. */
+@Tag("kit")
+class MainClassTest {
+
+    @SimulatedTest(seeds = 1, topics = {"payments", "receipts"})
+    void springStartsAgainAfterACrash(Simulation sim) {
+        var service = sim.process("service", ReceiptApplication.class);
+        service.crashAt(Moment.BEFORE_SEND);
+        sim.feed(3, ofSeconds(1), i -> new ProducerRecord<>("payments", "payment-" + i));
+
+        sim.assertPipeline("payments", "receipts").losesNothing();
+    }
+}
