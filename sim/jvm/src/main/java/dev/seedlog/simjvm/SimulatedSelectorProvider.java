@@ -48,7 +48,9 @@ final class SimulatedSelectorProvider extends SelectorProvider {
     }
 
     private static SelectorProvider realUdp() {
-        return real("opens a UDP socket", "give the application an in-memory fake");
+        return real("opens a UDP socket", "give the application an in-memory fake. If this is Netty's DNS client, use"
+                + " its DefaultAddressResolverGroup, or for WebClient set spring.http.clients.reactive.connector=jdk"
+                + " (Spring Boot 3.5: spring.http.reactiveclient.connector=jdk)");
     }
 
     @Override
