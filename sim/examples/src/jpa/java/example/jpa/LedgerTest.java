@@ -3,6 +3,7 @@ package example.jpa;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.seedlog.testkit.Moment;
 import dev.seedlog.testkit.SimulatedProcess;
 import dev.seedlog.testkit.SimulatedTest;
 import dev.seedlog.testkit.Simulation;
@@ -72,6 +73,7 @@ class LedgerTest {
         // H2 commits each DDL statement, so a migration must meet neither a crash nor another migration.
         sim.runFor(ofSeconds(2));
         var second = sim.process("ledger-2", main);
+        first.crashAt(Moment.BEFORE_DATABASE_COMMIT);
         sim.feed(30, ofSeconds(10), i -> new ProducerRecord<>("payments", "payment-" + i));
         sim.injectFaults(ofSeconds(10), first, second);
         sim.awaitConsumed("ledger", "payments");

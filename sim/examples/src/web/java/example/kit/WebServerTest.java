@@ -3,6 +3,7 @@ package example.kit;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.seedlog.testkit.Moment;
 import dev.seedlog.testkit.SimulatedTest;
 import dev.seedlog.testkit.Simulation;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ class WebServerTest {
                 "--spring.kafka.bootstrap-servers=" + sim.bootstrapServers())).allowDiskLoss().awaitListening(8080);
         assertThat(post(RestClient.create(), "a book")).isEqualTo("took a book");
 
+        shop.crashAt(Moment.AFTER_SEND);
         var accepted = new ArrayList<String>();
         var customer = sim.process("customer", () -> {
             var http = RestClient.create();
