@@ -73,7 +73,7 @@ public final class ProcessHooks {
                 : ManagementFactory.getPlatformMBeanServer();
     }
 
-    /** The JVM's collectors and its logging outlive a process. They would keep its memory, and call it after its end. */
+    /** The JVM's collectors and logging outlive a process. They would keep its memory, and call it after its end. */
     @Hook(at = At.BODY, when = "isScheduled", of = {"sun/management/NotificationEmitterSupport.addNotificationListener",
         "sun/management/NotificationEmitterSupport.removeNotificationListener",
         "ch/qos/logback/classic/LoggerContext.addListener", "ch/qos/logback/classic/LoggerContext.addTurboFilter"})
