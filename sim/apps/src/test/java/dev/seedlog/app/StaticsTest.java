@@ -83,6 +83,15 @@ class StaticsTest {
         assertFalse(report.contains("CONSTANT") || report.contains("LINES"), report);
     }
 
+    @Test
+    void aTestThatReadsItsOwnCopyOfAFieldGetsAWarning() {
+        Seen.LINES.clear();
+        assertFails(SMALL, sim -> {
+            sim.process("app", Remembering.class).awaitExit();
+            assertEquals(1, Seen.LINES.size());
+        }, "The test reads its own copy of the static field dev.seedlog.app.StaticsTest$Seen.LINES");
+    }
+
     interface Configured {
         static void main(String[] arguments) {
             Seen.LINES.add(System.setProperty("shop.mode", "changed") + " " + System.getenv("SHOP_REGION"));

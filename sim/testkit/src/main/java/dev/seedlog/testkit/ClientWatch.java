@@ -46,7 +46,7 @@ final class ClientWatch implements ProcessObserver {
 
     private final SimulatedRun run;
     private final Supervisor process;
-    private final CarriedStatics.Life statics;
+    private final StaticsWatch.Life statics;
     private final WireTap tap;
     /** The offsets that it has last asked to commit. Auto-commit repeats them while it is idle. */
     private final Map<Map.Entry<String, TopicPartition>, Long> lastOffsets = new HashMap<>();

@@ -99,14 +99,15 @@ public final class JavaCommand {
     }
 
     /** The code of each life. Later changes of this command do not affect it. */
-    SimulatedJvm.Main toMain() {
+    SimulatedJvm.Main toMain(StaticsWatch statics) {
         Set<String> shared = Set.copyOf(sharedTypes);
         boolean isQuick = sharesLibraries;
         Map<String, String> variables = Map.copyOf(environment);
         Properties initial = (Properties) System.getProperties().clone();
         initial.putAll(properties);
         return () -> {
-            var classes = new ProcessClassLoader(mainClass.getClassLoader(), name -> isAmong(shared, name), isQuick);
+            var classes = new ProcessClassLoader(mainClass.getClassLoader(), name -> isAmong(shared, name), isQuick,
+                    statics::onCopied);
             new OwnState(classes, (Properties) initial.clone(), variables).enter();
             Class<?> own = classes.loadClass(mainClass.getName());
             if (own == mainClass) {

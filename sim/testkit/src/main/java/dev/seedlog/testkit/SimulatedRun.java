@@ -57,7 +57,7 @@ final class SimulatedRun implements DriverAccess {
     private final Journal journal;
     private final Traffic traffic = new Traffic();
     private final DatabaseServer databases = new DatabaseServer(this);
-    private final CarriedStatics statics = new CarriedStatics();
+    private final StaticsWatch statics = new StaticsWatch();
     private final Stalls stalls;
     private final RandomFaults faults;
     private final Simulation simulation;
@@ -301,7 +301,7 @@ final class SimulatedRun implements DriverAccess {
         return databases;
     }
 
-    CarriedStatics statics() {
+    StaticsWatch statics() {
         return statics;
     }
 

@@ -67,7 +67,7 @@ public final class Simulation extends DrivenCluster {
 
     /** Starts a process from a main class, with further options. */
     public SimulatedProcess process(String name, JavaCommand command) {
-        SimulatedJvm.Main main = command.toMain();
+        SimulatedJvm.Main main = command.toMain(run.statics());
         return new SimulatedProcess(run, run.call(() -> run.start(name, Role.APPLICATION, main)));
     }
 

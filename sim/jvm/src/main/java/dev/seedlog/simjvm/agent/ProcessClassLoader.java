@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +27,19 @@ public final class ProcessClassLoader extends URLClassLoader {
     private final Predicate<String> isShared;
     private final List<Map.Entry<ClassValue<?>, Class<?>>> valuesInSharedClasses = new ArrayList<>();
     private final boolean sharesLibraries;
+    private final Consumer<String> onDefined;
 
     /**
      * Creates a loader without classes.
      *
      * @param isShared selects further classes of the test by their names
      * @param sharesLibraries whether only the classes in directories are defined again
+     * @param onDefined gets the name of each class that it defines
      */
-    public ProcessClassLoader(ClassLoader ofTest, Predicate<String> isShared, boolean sharesLibraries) {
+    public ProcessClassLoader(ClassLoader ofTest, Predicate<String> isShared, boolean sharesLibraries,
+            Consumer<String> onDefined) {
         super(new URL[0], ofTest);
+        this.onDefined = onDefined;
         this.isShared = isShared;
         this.sharesLibraries = sharesLibraries;
     }
@@ -59,6 +64,7 @@ public final class ProcessClassLoader extends URLClassLoader {
         if (origin.manifest() != null && getDefinedPackage(packageName) == null) {
             definePackage(packageName, origin.manifest(), origin.source().getLocation());
         }
+        onDefined.accept(name);
         return defineClass(name, file.bytes(), 0, file.bytes().length, origin.source());
     }
 

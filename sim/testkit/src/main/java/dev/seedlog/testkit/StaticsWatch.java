@@ -13,16 +13,22 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds static fields whose state a process takes from an earlier life, although a real crash would have erased it. A
- * field counts if that life has assigned it, or if its collections or counters have changed since that life first read
- * it. A field that the test uses too is a fake, and is meant to survive.
+ * Finds two uses of static fields that let a faulty application pass.
+ *
+ * <p>A lambda may take state from an earlier life, although a real crash would have erased it. A field counts if that
+ * life has assigned it, or if its collections or counters have changed since that life first read it. A field that the
+ * test uses too is a fake, and is meant to survive.
+ *
+ * <p>A test may check a field that stays empty, because a process with a main class has filled its own copy.
  */
-final class CarriedStatics {
+final class StaticsWatch {
     /** A singleton may keep its collections in further objects. */
     private static final int MAX_DEPTH = 2;
 
@@ -30,6 +36,8 @@ final class CarriedStatics {
     private final Map<List<String>, OptionalLong> firstSeen = new HashMap<>();
     private final Map<String, String> processByCarriedField = new TreeMap<>();
     private final Set<String> ofTest = new HashSet<>();
+    private final Set<String> emptyInTest = new TreeSet<>();
+    private final Set<String> copiedClasses = new HashSet<>();
 
     /** The accesses of one life of a process. Only its first one to each field can meet old state. */
     final class Life {
@@ -42,7 +50,16 @@ final class CarriedStatics {
         }
 
         void onRead(String field, @Nullable Object value) {
-            if (used.add(field) && used != ofTest) {
+            if (!used.add(field)) {
+                return;
+            }
+            if (used == ofTest) {
+                boolean mayHaveState = value == null || value instanceof Collection || value instanceof Map
+                        || value instanceof Number;
+                if (mayHaveState && fingerprint(value, 0) == 0) {
+                    emptyInTest.add(field);
+                }
+            } else {
                 OptionalLong now = OptionalLong.of(fingerprint(value, MAX_DEPTH));
                 if (!firstSeen.computeIfAbsent(List.of(process, field), unseen -> now).equals(now)) {
                     processByCarriedField.putIfAbsent(field, process);
@@ -60,12 +77,23 @@ final class CarriedStatics {
         return new Life(process.name(), process.role() == Supervisor.Role.TEST ? ofTest : new HashSet<>());
     }
 
-    /** A sentence for each field that has carried state. */
+    /** A process has loaded its own copy of a class. */
+    void onCopied(String className) {
+        copiedClasses.add(className);
+    }
+
+    /** A sentence for each such field. */
     List<String> warnings() {
-        return processByCarriedField.entrySet().stream().filter(each -> !ofTest.contains(each.getKey()))
-                .map(each -> "The static field " + each.getKey() + " has kept its state across the end of process "
-                        + each.getValue() + ". A real crash erases it: start the process with its main class.")
-                .toList();
+        Stream<String> ofCopies = emptyInTest.stream()
+                .filter(field -> copiedClasses.contains(field.substring(0, field.lastIndexOf('.'))))
+                .map(field -> "The test reads its own copy of the static field " + field + ", which a process with a"
+                        + " main class never changes. Put the field into a class that its JavaCommand shares.");
+        Stream<String> ofCarried =
+                processByCarriedField.entrySet().stream().filter(each -> !ofTest.contains(each.getKey()))
+                        .map(each -> "The static field " + each.getKey()
+                                + " has kept its state across the end of process "
+                                + each.getValue() + ". A real crash erases it: start the process with its main class.");
+        return Stream.concat(ofCopies, ofCarried).toList();
     }
 
     private static long fingerprint(@Nullable Object value, int depth) {
