@@ -4,6 +4,7 @@ import static dev.seedlog.app.FailingRuns.SMALL;
 import static dev.seedlog.app.FailingRuns.assertFails;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -129,6 +130,26 @@ class DatabaseTest {
         }).loseNextDatabaseCommitResponse().awaitExit();
 
         assertEquals("a", rows(url));
+    }
+
+    @SimulatedTest(seeds = 1, brokers = 1)
+    void onlyAStatementThatCommitsWritesLosesItsResponse(Simulation sim) {
+        String url = sim.database(SCHEMA);
+
+        sim.process("app", () -> {
+            Statement sql = DriverManager.getConnection(url).createStatement();
+            List.of("set schema public", "/* a */ with t as (select 1 x) select x from t", "begin",
+                    "insert into seen values ('a')").forEach(each -> assertDoesNotThrow(() -> sql.execute(each)));
+            assertThrows(SQLException.class, () -> sql.execute("commit;"));
+        }).loseNextDatabaseCommitResponse().awaitExit();
+    }
+
+    @Test
+    void aDatabaseOfTheProcessGetsAWarning() {
+        assertFails(SMALL, sim -> {
+            sim.process("app", () -> DriverManager.getConnection("jdbc:h2:mem:cache")).awaitExit();
+            throw new AssertionError();
+        }, "warning: Process app opens a database that Simulation.database has not created");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static dev.seedlog.app.FailingRuns.assertFails;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -13,9 +14,13 @@ import dev.seedlog.testkit.SimulatedProcess;
 import dev.seedlog.testkit.Simulation;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
+import java.sql.DriverManager;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -104,6 +109,28 @@ class StaticsTest {
                 JavaCommand.of(Configured.class).property("shop.mode", "quick").environment("SHOP_REGION", "north"),
                 "quick north");
         assertNull(System.getProperty("shop.mode"));
+    }
+
+    interface Travelling {
+        static void main(String[] arguments) throws Exception {
+            Seen.LINES.add(String.format("%.1f %s", 1.5, ZoneId.systemDefault()));
+            Locale.setDefault(Locale.JAPAN);
+            TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+            DriverManager.deregisterDriver(DriverManager.getDriver("jdbc:h2:mem:"));
+            System.in.read();
+        }
+    }
+
+    @Test
+    void aLifeDoesNotChangeTheDefaultsOfTheJdk() {
+        assertTwoLivesSee(
+                JavaCommand.of(Travelling.class).property("user.language", "de").environment("TZ", "Europe/Berlin"),
+                "1,5 Europe/Berlin");
+    }
+
+    @Test
+    void aFrameworkCanTellClassesByTheirHashes() {
+        assertNotEquals(String.class.hashCode(), Integer.class.hashCode());
     }
 
     static final class Ticking {

@@ -8,9 +8,11 @@ import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
 import dev.seedlog.simjvm.hook.Baton;
 import dev.seedlog.simjvm.hook.HookedProcess;
+import dev.seedlog.simjvm.hook.LocaleHooks;
 import dev.seedlog.simjvm.hook.ThreadHooks;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -313,6 +315,11 @@ final class JavaProcess implements ShardProgram, HookedProcess {
     }
 
     @Override
+    public LocaleHooks locales() {
+        return Objects.requireNonNull(own).locales();
+    }
+
+    @Override
     public void onClassValue(ClassValue<?> values, Class<?> type) {
         if (own != null) {
             own.classes().onClassValue(values, type);
@@ -403,6 +410,17 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         Throwable thrown = formatted.getThrowable();
         observer.onLog(level, className, formatted.getMessage()
                 + (thrown == null ? "" : ": " + thrown + (thrown.getCause() == null ? "" : ": " + thrown.getCause())));
+    }
+
+    @Override
+    public InputStream input() {
+        return new InputStream() {
+            @Override
+            public int read() {
+                observer.onLog(Level.WARNING, "", "waits for standard input, which never comes");
+                throw SimulatedThread.current().blockUntilKilled();
+            }
+        };
     }
 
     @Override

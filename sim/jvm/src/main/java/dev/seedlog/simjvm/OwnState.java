@@ -1,6 +1,7 @@
 package dev.seedlog.simjvm;
 
 import dev.seedlog.simjvm.agent.ProcessClassLoader;
+import dev.seedlog.simjvm.hook.LocaleHooks;
 import java.util.Map;
 import java.util.Properties;
 
@@ -10,8 +11,10 @@ import java.util.Properties;
  * @param classes defines its classes, and so its static fields
  * @param properties all of its system properties
  * @param environment its variables besides those of the JVM
+ * @param locales its default locale and time zone
  */
-public record OwnState(ProcessClassLoader classes, Properties properties, Map<String, String> environment) {
+public record OwnState(ProcessClassLoader classes, Properties properties, Map<String, String> environment,
+        LocaleHooks locales) {
 
     /** Gives this state to the process of the calling thread, which must be its only one. */
     public void enter() {

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the in-memory databases of a run behave as a server does.
@@ -26,6 +28,7 @@ final class DatabaseServer implements AutoCloseable {
 
     static final String NAME = "jdbc-server";
 
+    private static final String URL_PREFIX = "jdbc:h2:mem:seedlog-";
     private static final Pattern IN_MEMORY = Pattern.compile("(?i)[:=]mem(ory)?\\b");
 
     private final SimulatedRun run;
@@ -34,6 +37,7 @@ final class DatabaseServer implements AutoCloseable {
     /** A connection to each created database, which H2 would drop with its last one. */
     private final List<Connection> created = new ArrayList<>();
     private final Set<String> clients = new HashSet<>();
+    private final Set<String> clientsOfOtherDatabases = new TreeSet<>();
 
     DatabaseServer(SimulatedRun run) {
         this.run = run;
@@ -54,7 +58,7 @@ final class DatabaseServer implements AutoCloseable {
 
     /** The driver runs this, so the threads and hooks that H2 starts once in a JVM belong to no process. */
     private String createEmpty() {
-        String url = "jdbc:h2:mem:seedlog-" + (created.size() + 1);
+        String url = URL_PREFIX + (created.size() + 1);
         try {
             Connection connection = DriverManager.getConnection(url);
             created.add(connection);
@@ -70,7 +74,10 @@ final class DatabaseServer implements AutoCloseable {
         if (client.role() == Role.DATABASE || isWrapper(connection)) {
             return connection;
         }
-        requireInMemory(connection);
+        String url = requireInMemory(connection);
+        if (url != null && !url.startsWith(URL_PREFIX) && client.role() == Role.APPLICATION) {
+            clientsOfOtherDatabases.add(client.name());
+        }
         if (clients.isEmpty()) {
             run.world().in(0, () -> new Supervisor(run, NAME, Role.DATABASE, acceptor::run));
         }
@@ -93,8 +100,8 @@ final class DatabaseServer implements AutoCloseable {
         }
     }
 
-    /** An engine with files belongs to its process, but its static fields would survive the crash. */
-    private static void requireInMemory(Connection connection) {
+    /** Returns the URL. An engine with files belongs to its process, but its static fields would survive a crash. */
+    private static @Nullable String requireInMemory(Connection connection) {
         try {
             // A mock has no metadata.
             String url = connection.getMetaData() == null ? null : connection.getMetaData().getURL();
@@ -103,9 +110,17 @@ final class DatabaseServer implements AutoCloseable {
                 throw JdbcSession.callingProcess().reject("opens the database " + url,
                         "use one in memory, such as that of Simulation.database");
             }
+            return url;
         } catch (SQLException e) {
             throw new IllegalStateException("cannot read the URL of a JDBC connection", e);
         }
+    }
+
+    /** The kit cannot know whether another database stands for a server, or is a part of its process. */
+    List<String> warnings() {
+        return clientsOfOtherDatabases.stream().map(name -> "Process " + name + " opens a database that"
+                + " Simulation.database has not created. The kit erases it neither at a crash nor after the run, so"
+                + " the verdict is wrong if it is in memory in production too.").toList();
     }
 
     /** Whether a process has connected in any of its lives. */

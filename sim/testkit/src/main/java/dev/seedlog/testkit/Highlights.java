@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Selects the events that explain a failure, so that they fit on a screen: faults and rebalances, the last steps of a
- * process before each fault, and the way of the first record that the failure names.
+ * process before each fault, the first error, and the way of the first record that the failure names.
  */
 final class Highlights {
 
@@ -102,6 +102,7 @@ final class Highlights {
         Set<Integer> chosen = new TreeSet<>(focused);
         chosen.addAll(turningPoints);
         chosen.addAll(nearest(turningPoints.stream().flatMap(this::stepsBefore).distinct(), MAX_CONTEXT));
+        indexes(entry -> entry.text().get().startsWith("ERROR ")).stream().findFirst().ifPresent(chosen::add);
         if (focused.isEmpty()) {
             chosen.addAll(nearest(indexes(entry -> true).stream(), 2 * STEPS_BEFORE));
         }

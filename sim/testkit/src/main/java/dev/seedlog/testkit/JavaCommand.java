@@ -3,6 +3,7 @@ package dev.seedlog.testkit;
 import dev.seedlog.simjvm.OwnState;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.simjvm.agent.ProcessClassLoader;
+import dev.seedlog.simjvm.hook.LocaleHooks;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -103,12 +104,13 @@ public final class JavaCommand {
         Set<String> shared = Set.copyOf(sharedTypes);
         boolean isQuick = sharesLibraries;
         Map<String, String> variables = Map.copyOf(environment);
+        Map<String, String> options = Map.copyOf(properties);
         Properties initial = (Properties) System.getProperties().clone();
-        initial.putAll(properties);
+        initial.putAll(options);
         return () -> {
             var classes = new ProcessClassLoader(mainClass.getClassLoader(), name -> isAmong(shared, name), isQuick,
                     statics::onCopied);
-            new OwnState(classes, (Properties) initial.clone(), variables).enter();
+            new OwnState(classes, (Properties) initial.clone(), variables, new LocaleHooks(options, variables)).enter();
             Class<?> own = classes.loadClass(mainClass.getName());
             if (own == mainClass) {
                 throw new AssertionError(own.getName() + " is shared with the test, so its static fields would survive"

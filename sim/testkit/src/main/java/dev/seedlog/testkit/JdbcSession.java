@@ -12,6 +12,7 @@ import java.sql.SQLNonTransientConnectionException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,13 @@ final class JdbcSession {
     static final String ROLLBACK = "rollback";
 
     private static final long ONE_WAY_NANOS = Nanos.ofMillis(1) / 2;
-    private static final Pattern READ = Pattern.compile("(?is)select\\b(?!.*\\(\\s*(insert|update|merge|delete)\\b)");
+    private static final String AFTER_COMMENTS = "(?is)(?:\\s|/\\*.*?\\*/|--[^\\n]*)*+";
+    /** Queries and settings of the session, unless a change is nested in them or follows them. */
+    private static final Pattern READ = Pattern.compile(AFTER_COMMENTS
+            + "(select|with|values|show|explain|set|use|begin|start|savepoint|release|rollback)\\b"
+            + "(?!.*[();]\\s*(insert|update|merge|delete)\\b)");
+    private static final Pattern END =
+            Pattern.compile(AFTER_COMMENTS + "(commit|rollback)(\\s+(work|transaction))?[\\s;]*");
     /** The SQLSTATE "connection failure", after which a pool evicts the connection. */
     private static final String CONNECTION_FAILURE = "08006";
 
@@ -58,9 +65,11 @@ final class JdbcSession {
     /** Sends a statement to the server, and waits for its response. */
     @Nullable Object execute(String sql, Callable<@Nullable Object> statement) throws SQLException {
         requireUsable();
-        boolean endsTransaction = sql.equalsIgnoreCase(COMMIT) || sql.equalsIgnoreCase(ROLLBACK);
+        Matcher end = END.matcher(sql);
+        boolean endsTransaction = end.matches();
         boolean writes = !endsTransaction && !READ.matcher(sql).lookingAt();
-        boolean commits = writes ? connection.getAutoCommit() : hasUncommittedWrites && sql.equalsIgnoreCase(COMMIT);
+        boolean commits = writes ? connection.getAutoCommit()
+                : hasUncommittedWrites && endsTransaction && end.group(1).equalsIgnoreCase(COMMIT);
         Kind kind = endsTransaction && !hasUncommittedWrites ? Kind.DETAIL : Kind.STEP;
         if (commits) {
             client.onMoment(Moment.BEFORE_DATABASE_COMMIT);

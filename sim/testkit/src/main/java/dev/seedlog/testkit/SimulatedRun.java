@@ -103,7 +103,7 @@ final class SimulatedRun implements DriverAccess {
             }
             return new Outcome(plan, failure, world().nowNanos(), world().trace().hash(), faults.injected(), journal,
                     failure == null ? List.of() : stalls.describe(journal.records(), cluster.timeline().memberNames()),
-                    statics.warnings(),
+                    Stream.concat(statics.warnings().stream(), databases.warnings().stream()).toList(),
                     failure == null && thrown instanceof RuntimeException aborted ? aborted : null);
         }
     }

@@ -2,6 +2,7 @@ package dev.seedlog.simjvm.agent;
 
 import dev.seedlog.simjvm.hook.LogHooks;
 import dev.seedlog.simjvm.hook.ThreadHooks;
+import dev.seedlog.simjvm.hook.ValueHooks;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.objectweb.asm.Type;
 final class CallRewriter extends MethodVisitor {
 
     private static final StaticCall BEFORE_MONITOR_ENTER = StaticCall.of(ThreadHooks.class, "beforeMonitorEnter");
+    private static final StaticCall ON_HASH_CODE = StaticCall.of(ValueHooks.class, "onHashCode");
     private static final Handle LINK_SLEEP = StaticCall.of(ThreadHooks.class, "linkSleep").handle();
     private static final Handle LINK_LOG = StaticCall.of(LogHooks.class, "linkLog").handle();
     private static final Set<String> MONITOR_METHODS = Set.of("wait", "notify", "notifyAll");
@@ -46,6 +48,11 @@ final class CallRewriter extends MethodVisitor {
         Level level = opcode == Opcodes.INVOKEINTERFACE && LOGGERS.contains(owner) ? LEVELS.get(name) : null;
         if (hook != null) {
             hook.write(mv);
+        } else if (treatment == Treatment.APPLICATION && !isStatic && opcode != Opcodes.INVOKESPECIAL
+                && name.equals("hashCode") && descriptor.equals("()I")) {
+            super.visitInsn(Opcodes.DUP);
+            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+            ON_HASH_CODE.write(mv);
         } else if (canLink && level != null) {
             super.visitInvokeDynamicInsn(level.name(), "(L" + owner + ";" + descriptor.substring(1), LINK_LOG,
                     new Handle(Opcodes.H_INVOKEINTERFACE, owner, name, descriptor, true));

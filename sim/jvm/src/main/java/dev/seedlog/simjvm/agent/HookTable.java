@@ -4,6 +4,7 @@ import dev.seedlog.simjvm.hook.EscapeHooks;
 import dev.seedlog.simjvm.hook.FileHooks;
 import dev.seedlog.simjvm.hook.Hook;
 import dev.seedlog.simjvm.hook.Hook.At;
+import dev.seedlog.simjvm.hook.LocaleHooks;
 import dev.seedlog.simjvm.hook.LogHooks;
 import dev.seedlog.simjvm.hook.MethodTypeHooks;
 import dev.seedlog.simjvm.hook.NetworkHooks;
@@ -25,6 +26,7 @@ final class HookTable {
 
     private static final List<Class<?>> HOOK_CLASSES = List.of(ThreadHooks.class, ValueHooks.class, ProcessHooks.class,
             PropertyHooks.class,
+            LocaleHooks.class,
             EscapeHooks.class, FileHooks.class, NetworkHooks.class, LogHooks.class, MethodTypeHooks.class);
 
     /** The hook of one member. */

@@ -9,6 +9,7 @@ import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
+import java.sql.DriverManager;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class Transformer implements ClassFileTransformer {
             Class.forName(name);
         }
         for (String name : transformer.hooks.jdkClasses()) {
-            Class.forName(name.replace('/', '.'), false, null);
+            Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
         }
         // The hooks and the rewriters load their own classes now, because a class cannot load while it is rewritten.
         NativeThreads.unpark(Thread.currentThread());
@@ -48,7 +49,8 @@ final class Transformer implements ClassFileTransformer {
 
         jvm.addTransformer(transformer, true);
         jvm.retransformClasses(Stream.of(jvm.getAllLoadedClasses())
-                .filter(type -> type.getClassLoader() == null && jvm.isModifiableClass(type))
+                .filter(type -> (type.getClassLoader() == null || type == DriverManager.class)
+                        && jvm.isModifiableClass(type))
                 .filter(type -> transformer.isRewritten(Type.getInternalName(type), null)).toArray(Class<?>[]::new));
         transformer.hooks.requireApplied();
         MethodTypeHooks.enable(jvm.getAllLoadedClasses());

@@ -1,5 +1,6 @@
 package dev.seedlog.simjvm.hook;
 
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -37,12 +38,18 @@ public interface HookedProcess {
     /** The environment variables that it has besides those of the JVM. */
     Map<String, String> environment();
 
+    /** Its default locale and time zone, if it has its own properties. */
+    LocaleHooks locales();
+
     /** The process stores a value in a class. */
     void onClassValue(ClassValue<?> values, Class<?> type);
 
     void onStaticRead(String fieldName, @Nullable Object value);
 
     void onStaticWrite(String fieldName);
+
+    /** The replacement of standard input. */
+    InputStream input();
 
     HookedFiles files();
 

@@ -1,6 +1,7 @@
 package dev.seedlog.simjvm.hook;
 
 import dev.seedlog.simjvm.hook.Hook.At;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
 import java.util.concurrent.Executor;
@@ -137,5 +138,17 @@ public final class ProcessHooks {
     /** Called with the result and the receiver of each method that may open a JDBC connection. */
     public static @Nullable Object onJdbcConnection(@Nullable Object connection, Object source) {
         return connection != null && Baton.isScheduled() ? process().onJdbcConnection(connection, source) : connection;
+    }
+
+    /** All processes share the drivers. */
+    @Hook(at = At.BODY, of = "java/sql/DriverManager.deregisterDriver", when = "isScheduled")
+    public static void keepDriver() {
+        // The next life needs it.
+    }
+
+    /** Standard input is a terminal at which nothing is typed. Many programs read it only to stay alive. */
+    @Hook(at = At.READ, of = "java/lang/System.in")
+    public static InputStream input(InputStream shared) {
+        return Baton.isScheduled() ? process().input() : shared;
     }
 }

@@ -1,6 +1,7 @@
 package dev.seedlog.simjvm.hook;
 
 import dev.seedlog.simjvm.hook.Hook.At;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -109,5 +110,15 @@ public final class ValueHooks {
     @Hook(at = At.RESULT, of = "java/lang/StackTraceElement.toString")
     public static String frameText(String text) {
         return Baton.isHeld() && text.contains("$Proxy") ? text.replaceAll("(\\$Proxy|jdk\\.proxy)\\d+", "$1") : text;
+    }
+
+    /**
+     * Called with the receiver and the result of each {@code hashCode()} of a library. All identity hashes are equal in
+     * this JVM, but frameworks such as Micronaut take that of a class for its identity.
+     */
+    public static int onHashCode(Object receiver, int hash) {
+        // The names of lambdas and proxies depend on the JVM's earlier work.
+        return receiver instanceof Class<?> type && !type.isHidden() && !Proxy.class.isAssignableFrom(type)
+                ? type.getName().hashCode() : hash;
     }
 }
