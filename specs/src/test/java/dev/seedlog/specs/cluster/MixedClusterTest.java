@@ -46,7 +46,7 @@ class MixedClusterTest {
         cluster.node(node).speak(Dialect.KAFKA_3_9);
         cluster.start();
         topic = TopicClient.create(cluster, TopicSpec.named("orders").replicas(1, 2)
-                .configs(Map.of("min.insync.replicas", "" + minIsr)));
+                .configs(Map.of("min.insync.replicas", "" + minIsr, "internal.segment.bytes", "200")));
         topic.produceAll(1, 10);
         cluster.runFor(Duration.ofSeconds(2));
     }
