@@ -102,7 +102,7 @@ final class Exploration {
      * @throws AssertionError with the report, if the test has failed and no run follows
      */
     void accept(Outcome outcome) {
-        outcome.warnings().stream().filter(warnings::add)
+        outcome.diagnosis().warnings().stream().filter(warnings::add)
                 .forEach(warning -> System.err.println("WARNING " + report.testName() + ": " + warning));
         if (state == State.SHRINKING) {
             onShrinkRun(outcome);

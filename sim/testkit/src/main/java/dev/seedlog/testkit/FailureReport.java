@@ -43,7 +43,7 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
     }
 
     private static List<String> stallsOf(Outcome failed) {
-        return failed.stalls().stream().map(line -> cut(line, MAX_LINE_CHARACTERS)).toList();
+        return failed.diagnosis().stalls().stream().map(line -> cut(line, MAX_LINE_CHARACTERS)).toList();
     }
 
     private static String headline(Outcome failed) {
@@ -99,7 +99,8 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
     }
 
     private String howToRepeat(Outcome outcome) {
-        return outcome.warnings().stream().map(warning -> "\n  warning: " + warning).collect(Collectors.joining())
+        return outcome.diagnosis().warnings().stream().map(warning -> "\n  warning: " + warning)
+                .collect(Collectors.joining())
                 + "\n  repeat: " + repetition.apply(outcome.plan()) + "  # on " + Agent.jdk();
     }
 

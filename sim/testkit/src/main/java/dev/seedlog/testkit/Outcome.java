@@ -13,13 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param hash the hash of its trace, which has all bytes and times
  * @param faults the random faults that were injected, in words
  * @param journal its events
- * @param stalls lines about the groups that are behind at the end of a failed run
- * @param warnings the reasons why its verdict may be wrong
+ * @param diagnosis the findings of the kit itself
  * @param failedAssumption the exception that has skipped the rest of the run
  */
 record Outcome(FaultPlan plan, @Nullable Failure failure, long endNanos, long hash, List<String> faults,
-        Journal journal, List<String> stalls, List<String> warnings,
-        @Nullable RuntimeException failedAssumption) {
+        Journal journal, Diagnosis diagnosis, @Nullable RuntimeException failedAssumption) {
 
     /**
      * The reason why a run failed.
@@ -34,6 +32,15 @@ record Outcome(FaultPlan plan, @Nullable Failure failure, long endNanos, long ha
         String cause() {
             return thrown == null ? "" : thrown.getClass() + Frames.caller(thrown.getStackTrace());
         }
+    }
+
+    /**
+     * The findings of the kit at the end of a run.
+     *
+     * @param stalls lines about the groups that are behind, if the run has failed
+     * @param warnings the reasons why its verdict may be wrong
+     */
+    record Diagnosis(List<String> stalls, List<String> warnings) {
     }
 
     boolean failsLike(Outcome other) {

@@ -102,10 +102,14 @@ final class SimulatedRun implements DriverAccess {
                 recording.onEnd();
             }
             return new Outcome(plan, failure, world().nowNanos(), world().trace().hash(), faults.injected(), journal,
-                    failure == null ? List.of() : stalls.describe(journal.records(), cluster.timeline().memberNames()),
-                    Stream.concat(statics.warnings().stream(), databases.warnings().stream()).toList(),
-                    failure == null && thrown instanceof RuntimeException aborted ? aborted : null);
+                    diagnose(failure), failure == null && thrown instanceof RuntimeException aborted ? aborted : null);
         }
+    }
+
+    private Outcome.Diagnosis diagnose(Outcome.@Nullable Failure failure) {
+        return new Outcome.Diagnosis(
+                failure == null ? List.of() : stalls.describe(journal.records(), cluster.timeline().memberNames()),
+                Stream.concat(statics.warnings().stream(), databases.warnings().stream()).toList());
     }
 
     private void startCluster() {
