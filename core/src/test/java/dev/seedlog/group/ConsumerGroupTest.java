@@ -5,7 +5,9 @@ import static dev.seedlog.group.ModernConsumer.SESSION_MS;
 import static dev.seedlog.group.ModernConsumer.stabilize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
@@ -191,6 +193,22 @@ class ConsumerGroupTest {
         stabilize(story, a, b);
         assertEquals("", a.subscribe("other").heartbeat().assigned());
         assertEquals("Assigning", story.consumerGroup().groupState());
+    }
+
+    @Test
+    void aRevokingMemberLosesADroppedTopicAtOnceAndOwnsItUntilItHasRevoked() {
+        story.metadata.topic("other", 1);
+        a.subscribe("orders", "other").heartbeat();
+        b.heartbeat();
+        story.pass(INTERVAL_MS);
+        assertTrue(a.heartbeat().assigned().contains("other-0"));
+        assertNotEquals(String.join(" ", a.owned()), a.assigned(), "it revokes for the new member");
+        assertFalse(a.subscribe("orders").heartbeat().assigned().contains("other-0"), "KAFKA-19431");
+        story.failOver();
+        story.pass(INTERVAL_MS);
+        assertEquals("", b.subscribe("other").heartbeat().assigned());
+        a.revoke().heartbeat();
+        assertEquals("other-0", b.heartbeat().assigned());
     }
 
     @Test

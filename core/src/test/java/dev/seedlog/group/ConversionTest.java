@@ -118,6 +118,49 @@ class ConversionTest {
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat(), "KAFKA-19546");
     }
 
+    /** Restarts two static members of a stable group with the classic protocol, and returns the second. */
+    private ClassicConsumer returnToClassic() {
+        ModernConsumer other = new ModernConsumer(story, "other").instance("two");
+        ModernConsumer.stabilize(story, modern.instance("one").with(next -> next.serverAssignor("range")), other);
+        modern.leave(-2);
+        old.participant.instance("one");
+        assertEquals(List.of(0), old.rejoin().assigned());
+        other.heartbeat().leave(-2);
+        ClassicConsumer last = new ClassicConsumer(story, "last");
+        last.participant.instance("two").hears(last.join());
+        story.pass(1);
+        assertType("classic");
+        return last;
+    }
+
+    @Test
+    void staticMembersChangeTheirProtocolInBothDirectionsWithoutARebalance() {
+        ClassicConsumer last = returnToClassic();
+        assertEquals(List.of(1), last.hears(last.participant.sync()).assigned());
+        story.pass(6_000);
+        assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+        ClassicConsumer again = new ClassicConsumer(story, "again");
+        again.participant.instance("two");
+        assertEquals(List.of(1), again.rejoin().assigned());
+        assertEquals(ErrorCode.NONE, old.participant.heartbeat());
+        assertEquals("orders-1", new ModernConsumer(story, "back").instance("two").heartbeat().assigned());
+    }
+
+    @Test
+    void aGroupThatWasDowngradedWithoutARebalanceGetsNewPartitions() {
+        returnToClassic();
+        story.metadata.topic("orders", 3);
+        story.pass(6_000);
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
+    }
+
+    @Test
+    void theNextCoordinatorRebalancesAGroupThatHasNoLeaderToWatchItsTopics() {
+        returnToClassic();
+        story.failOver();
+        assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.participant.heartbeat());
+    }
+
     @Test
     void aGroupThatIsTooLargeForADowngradeContinuesAsAConsumerGroup() {
         startMixedGroup();

@@ -10,8 +10,10 @@ import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.GroupStore;
 import dev.seedlog.group.RebalanceReasons;
+import dev.seedlog.group.TopicTracker;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClassicConversion {
 
     private final GroupStore groups;
+    private final TopicTracker topics;
     private final Rebalance rebalance;
 
     /**
@@ -42,6 +45,7 @@ public final class ClassicConversion {
 
     public ClassicConversion(GroupContext context) {
         groups = context.groups();
+        topics = context.env().topics();
         rebalance = new Rebalance(context.config(), groups, context.timers(), context.env().probes());
     }
 
@@ -73,6 +77,24 @@ public final class ClassicConversion {
      */
     public void start(String groupId, Generation generation, RebalanceReasons reasons,
             DecisionBuilder<GroupRecord> decision) {
+        rebalance.resume(create(groupId, generation, reasons, decision), decision);
+    }
+
+    /**
+     * Starts a classic group of consumers that keep their partitions. No member knows the topics of the others before
+     * the next rebalance, so the coordinator starts that when a topic changes, or after a failover.
+     *
+     * @param subscribed the topics of all members; the collection must not change
+     */
+    public void startStable(String groupId, Generation generation, Collection<String> subscribed,
+            DecisionBuilder<GroupRecord> decision) {
+        long hash = topics.hash(subscribed);
+        rebalance.resumeStable(create(groupId, generation, RebalanceReasons.NONE, decision),
+                () -> topics.hash(subscribed) != hash, decision);
+    }
+
+    private ClassicGroup create(String groupId, Generation generation, RebalanceReasons reasons,
+            DecisionBuilder<GroupRecord> decision) {
         ClassicGroup group = new ClassicGroup(groupId, decision.at().epochMillis());
         Map<String, BufferSlice> assignments = new LinkedHashMap<>();
         for (Consumer consumer : generation.members()) {
@@ -87,6 +109,6 @@ public final class ClassicConversion {
         group.install((GroupMetadataValue) requireNonNull(record.value()));
         decision.append(record);
         groups.putWithRecords(group, decision);
-        rebalance.resume(group, decision);
+        return group;
     }
 }

@@ -19,7 +19,7 @@ record GroupTimer(Kind kind, String groupId, @Nullable String memberId) implemen
         SESSION,
         /** The time limit for a client to join with the member id that it got. */
         PENDING_MEMBER,
-        /** The rebalance timeout: the time limit for all members to join. */
+        /** The rebalance timeout: the time limit for all members to join. Also the check of a converted group. */
         JOIN,
         /** The time limit for all members to send SyncGroup. */
         SYNC

@@ -1,6 +1,7 @@
 package dev.seedlog.group.classic;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.Group;
@@ -155,7 +156,7 @@ final class JoinGroup {
         rebalance.renewSession(group, successor, decision);
         if (group.is(GroupState.STABLE) && requireNonNull(group.preferredProtocol()).equals(group.protocol())) {
             decision.append(group.toRecord(assignments(group), decision.at().epochMillis()));
-            return respondInPlace(group, command, successor, requireNonNull(oldLeaderId));
+            return respondInPlace(group, command, successor, requireNonNullElse(oldLeaderId, ""));
         }
         group.update(successor.withWaitingJoin(decision.at().request()));
         if (!group.is(GroupState.PREPARING_REBALANCE)) {

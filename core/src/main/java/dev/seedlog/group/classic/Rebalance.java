@@ -1,6 +1,6 @@
 package dev.seedlog.group.classic;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,7 @@ final class Rebalance {
 
     /** The time limit of a new member's first JoinGroup, as in Kafka. */
     private static final int NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
+    private static final int TOPIC_CHECK_INTERVAL_MS = 5_000;
 
     private final GroupConfig config;
     private final GroupStore groups;
@@ -77,6 +79,23 @@ final class Rebalance {
         } else if (group.size() > 0 && group.leaderId() == null) {
             start(group, "downgraded from the consumer protocol", decision);
         }
+    }
+
+    /** Starts the sessions of a converted group without a rebalance, and watches its topics in place of a leader. */
+    void resumeStable(ClassicGroup group, BooleanSupplier haveTopicsChanged, DecisionBuilder<GroupRecord> decision) {
+        group.members().forEach(member -> renewSession(group, member, decision));
+        watchTopics(group, haveTopicsChanged, decision);
+    }
+
+    /** The watch uses the timer for joins, so any rebalance ends it. */
+    private void watchTopics(ClassicGroup group, BooleanSupplier haveChanged, DecisionBuilder<GroupRecord> decision) {
+        startTimer(GroupTimer.join(group), TOPIC_CHECK_INTERVAL_MS, decision, (draft, expired) -> {
+            if (haveChanged.getAsBoolean()) {
+                start(draft, "its topics changed", expired);
+            } else {
+                watchTopics(draft, haveChanged, expired);
+            }
+        });
     }
 
     /** Stops all timers of a group that another one replaces, and has its waiting members join again. */
@@ -167,7 +186,7 @@ final class Rebalance {
             }
         }
         return JoinGroupResponse.builder().generationId(group.generation()).protocolType(group.protocolType())
-                .protocolName(group.protocol()).leader(requireNonNull(group.leaderId())).memberId(member.id())
+                .protocolName(group.protocol()).leader(requireNonNullElse(group.leaderId(), "")).memberId(member.id())
                 .members(all).build();
     }
 

@@ -39,7 +39,10 @@ final class SyncGroup {
         Member member = group.requireMember(request.memberId(), request.groupInstanceId());
         requireGeneration(group, request.generationId());
         requireProtocol(group.protocolType(), request.protocolType());
-        requireProtocol(group.protocol(), request.protocolName());
+        // A member that joined before a downgrade was told its own first protocol, and must learn of the rebalance.
+        if (group.leaderId() != null || group.is(GroupState.STABLE)) {
+            requireProtocol(group.protocol(), request.protocolName());
+        }
         return switch (group.state()) {
             case EMPTY, DEAD -> throw new RejectedException(ErrorCode.UNKNOWN_MEMBER_ID, null);
             case PREPARING_REBALANCE -> throw new RejectedException(ErrorCode.REBALANCE_IN_PROGRESS, null);

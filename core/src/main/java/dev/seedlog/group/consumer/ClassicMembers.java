@@ -56,9 +56,11 @@ final class ClassicMembers {
             return Decision.immediate(JoinGroupResponse.builder().errorCode(ErrorCode.MEMBER_ID_REQUIRED.code())
                     .memberId(memberId).protocolName(null).build());
         }
+        // A static member keeps its vote, because another assignor would move the partitions of all members.
+        String assignor = before == null ? null : before.metadata().assignor();
         ModernMember<Uuid, ConsumerMetadata> member = draft.update(before, memberId,
                 EmbeddedAssignments.metadata(command.instanceId(), command.client(), sent, command.rebalanceTimeoutMs(),
-                        new ConsumerMetadata.Classic(command.sessionTimeoutMs(), command.protocols())));
+                        assignor, new ConsumerMetadata.Classic(command.sessionTimeoutMs(), command.protocols())));
         draft.refreshTarget();
         member = draft.reconcile(memberId,
                 before != null && before.metadata().subscription() != member.metadata().subscription(),

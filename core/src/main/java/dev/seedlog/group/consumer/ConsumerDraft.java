@@ -7,7 +7,9 @@ import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.consumer.assignor.Assignor;
 import dev.seedlog.group.modern.Assignment;
+import dev.seedlog.group.modern.CurrentAssignment;
 import dev.seedlog.group.modern.GroupDraft;
+import dev.seedlog.group.modern.MemberState;
 import dev.seedlog.group.modern.ModernMember;
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
@@ -21,6 +23,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     private final GroupContext context;
     private final ConsumerGroupConfig config;
     private final ConsumerGroup group;
+    private final int epochBefore;
 
     /** Begins a decision on a group that no other object refers to. */
     ConsumerDraft(GroupContext context, ConsumerGroupConfig config, ConsumerGroup copy,
@@ -29,6 +32,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
         this.context = context;
         this.config = config;
         this.group = copy;
+        this.epochBefore = copy.epoch();
     }
 
     /**
@@ -114,7 +118,21 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
         }
         Assignment<Uuid> target = !group.isTargetStale() ? member.target()
                 : member.target().filter((topicId, partition) -> isSubscribed(member, topicId));
-        return reconcile(member, target, requestEpoch, claimed);
+        ModernMember<Uuid, ConsumerMetadata> moved = reconcile(member, target, requestEpoch, claimed);
+        return hasNewSubscription ? revokeUnsubscribed(moved, requestEpoch) : moved;
+    }
+
+    /** An unfinished revocation holds back a member's target, but not the loss of the topics that it has dropped. */
+    private ModernMember<Uuid, ConsumerMetadata> revokeUnsubscribed(ModernMember<Uuid, ConsumerMetadata> member,
+            int requestEpoch) {
+        CurrentAssignment<Uuid> current = member.current();
+        Assignment<Uuid> dropped = current.assigned().filter((topicId, partition) -> !isSubscribed(member, topicId));
+        if (dropped.isEmpty()) {
+            return member;
+        }
+        startRebalanceTimeout(member);
+        return put(member.withCurrent(new CurrentAssignment<>(current.epoch(), requestEpoch, MemberState.UNREVOKED,
+                current.assigned().minus(dropped), current.revoking().plus(dropped))));
     }
 
     private boolean isSubscribed(ModernMember<Uuid, ConsumerMetadata> member, Uuid topicId) {
@@ -125,7 +143,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     @Override
     public void finish() {
         super.finish();
-        Downgrade.scheduleIfAllowed(context, config, group, decision());
+        Downgrade.scheduleIfAllowed(context, config, group, epochBefore, decision());
     }
 
     @Override

@@ -121,7 +121,7 @@ public final class ConsumerGroups extends ModernGroups implements ClassicApis {
         // The subscribed partitions count from now on, so that the next heartbeat does not grow the group.
         draft.currentMetadataHash();
         context.groups().putIfAccepted(draft.group(), decision);
-        Downgrade.scheduleIfAllowed(context, config, require(groupId), decision);
+        Downgrade.scheduleIfAllowed(context, config, require(groupId), draft.group().epoch(), decision);
     }
 
     @Override

@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
  * Converts a consumer group to a classic one when only classic members are left. The conversion is a decision of its
  * own, so its failure cannot keep a dead member in the group. A group whose conversion does not fit into one batch
  * continues as a consumer group.
+ *
+ * <p>The classic group begins with a rebalance, unless a static member has only changed its protocol (KIP-345).
  */
 final class Downgrade {
 
@@ -38,7 +40,9 @@ final class Downgrade {
     private Downgrade() {
     }
 
+    /** Converts the group after a decision, which began at the group epoch {@code epochBefore}. */
     static void scheduleIfAllowed(GroupContext context, ConsumerGroupConfig config, ConsumerGroup group,
+            int epochBefore,
             DecisionBuilder<GroupRecord> decision) {
         String groupId = group.id();
         DowngradeTimer timer = new DowngradeTimer(groupId);
@@ -47,7 +51,7 @@ final class Downgrade {
             decision.change(() -> context.timers().startWithBackoff(timer, nowNanos, BACKOFF_NANOS, later -> {
                 if (context.groups().find(groupId) instanceof ConsumerGroup found
                         && isAllowed(context, config, found)) {
-                    convert(context, ConsumerDraft.of(context, config, groupId, later));
+                    convert(context, ConsumerDraft.of(context, config, groupId, later), epochBefore);
                 }
             }));
         }
@@ -62,7 +66,7 @@ final class Downgrade {
      * The members keep their current partitions, not their targets, which others may still own. The generation is the
      * highest of their epochs, so that members which are up to date can commit before they revoke.
      */
-    private static void convert(GroupContext context, ConsumerDraft draft) {
+    private static void convert(GroupContext context, ConsumerDraft draft, int epochBefore) {
         ConsumerGroup group = draft.group();
         DecisionBuilder<GroupRecord> decision = draft.decision();
         List<ClassicConversion.Consumer> members = new ArrayList<>(group.size());
@@ -80,9 +84,22 @@ final class Downgrade {
         String protocol = requireNonNull(group.commonProtocol(members.get(0).protocols()));
         group.tombstones().forEach(decision::append);
         decision.requireOneBatch();
-        new ClassicConversion(context).start(group.id(),
-                new ClassicConversion.Generation(generation, protocol, members), group.reasons(), decision);
+        ClassicConversion classic = new ClassicConversion(context);
+        ClassicConversion.Generation last = new ClassicConversion.Generation(generation, protocol, members);
+        draft.checkMetadata();
+        if (group.epoch() == epochBefore && canContinue(group, protocol)) {
+            classic.startStable(group.id(), last, group.subscriptions().topics().values(), decision);
+        } else {
+            classic.start(group.id(), last, group.reasons(), decision);
+        }
         LoggedEvent event = new CoordinatorEvent.Converted(Subject.group(group.id()), "classic", group.size());
         decision.change(() -> context.env().probes().report(LOG, event));
+    }
+
+    /** Whether each member has its target, and was told the protocol of the classic group when it joined. */
+    private static boolean canContinue(ConsumerGroup group, String protocol) {
+        return !group.isTargetStale() && group.members().stream()
+                .allMatch(member -> member.current().isReconciledTo(group.epoch())
+                        && requireNonNull(member.metadata().classic()).protocols().get(0).name().equals(protocol));
     }
 }

@@ -24,10 +24,11 @@ final class EmbeddedAssignments {
     }
 
     static ConsumerMetadata metadata(@Nullable String instanceId, ClientIdentity client,
-            ConsumerProtocolSubscription sent, int rebalanceTimeoutMs, ConsumerMetadata.Classic classic) {
+            ConsumerProtocolSubscription sent, int rebalanceTimeoutMs, @Nullable String assignor,
+            ConsumerMetadata.Classic classic) {
         String rack = sent.rackId() == null || sent.rackId().isEmpty() ? null : sent.rackId();
         return new ConsumerMetadata(instanceId, rack, client, Subscription.of(sent.topics(), null), rebalanceTimeoutMs,
-                null, classic);
+                assignor, classic);
     }
 
     /** The partitions that a member claims in its subscription, as {@link Claims} keeps them. */

@@ -104,7 +104,7 @@ final class Upgrade {
                 topic -> EmbeddedAssignments.addExisting(listed, topic.topic(), topic.partitions(), topics()));
         ModernMember<Uuid, ConsumerMetadata> added = ModernMember.of(member.id(), draft.group().share(
                 EmbeddedAssignments.metadata(member.instanceId(), member.client(), subscription(member, protocol),
-                        member.rebalanceTimeoutMs(),
+                        member.rebalanceTimeoutMs(), null,
                         new ConsumerMetadata.Classic(member.sessionTimeoutMs(), member.protocols()))));
         Assignment<Uuid> assigned = unowned(listed.build(), added, draft.group());
         draft.put(added.withTarget(assigned).withCurrent(new CurrentAssignment<>(epoch, epoch, MemberState.STABLE,
