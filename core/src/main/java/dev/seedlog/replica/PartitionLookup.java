@@ -48,6 +48,21 @@ public final class PartitionLookup {
         public PartitionLeader requireLeader() {
             return requireNonNull(replica).requireLeader();
         }
+
+        /**
+         * The error for a client that needs the leader. A follower also compares the epochs, so the client learns
+         * which of the two has stale metadata (KIP-320).
+         *
+         * @param knownEpoch the client's leader epoch, or -1
+         */
+        public ErrorCode errorAt(int knownEpoch) {
+            if (error == ErrorCode.NONE) {
+                return checkEpoch(knownEpoch, requireLeader().leaderEpoch());
+            }
+            ErrorCode mismatch = replica == null || error != ErrorCode.NOT_LEADER_OR_FOLLOWER ? ErrorCode.NONE
+                    : checkEpoch(knownEpoch, replica.metadata().leaderEpoch());
+            return mismatch == ErrorCode.NONE ? error : mismatch;
+        }
     }
 
     /** Searches this broker's replicas and the cluster's topics. */

@@ -15,6 +15,7 @@ import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DeleteTopicsRequest;
 import dev.seedlog.wire.message.DeleteTopicsResponse;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The checks of CreateTopics, DeleteTopics and CreatePartitions. */
 public final class TopicFilters {
@@ -35,14 +36,13 @@ public final class TopicFilters {
     /** DELETE on topics that are named, since version 6 also by id. */
     public static final AccessFilter<DeleteTopicsRequest> DELETE = new ItemFilter<>(DeleteTopicsRequest::topics,
             (request, topics) -> request.toBuilder().topics(topics).build(),
-            (access, request, topic) -> Checks.topic(access, AclOperation.DELETE,
-                    access.nameOf(topic.topicId(), topic.name())),
+            (access, request, topic) -> deletion(access, access.nameOf(topic.topicId(), topic.name())),
             DeleteTopicsResponse::responses, (response, topics) -> response.toBuilder().responses(topics).build());
 
     /** DELETE on topics that are named, before version 6. */
     public static final AccessFilter<DeleteTopicsRequest> DELETE_BY_NAME = new ItemFilter<>(
             DeleteTopicsRequest::topicNames, (request, names) -> request.toBuilder().topicNames(names).build(),
-            (access, request, name) -> Checks.topic(access, AclOperation.DELETE, name),
+            (access, request, name) -> deletion(access, name),
             DeleteTopicsResponse::responses, (response, topics) -> response.toBuilder().responses(topics).build());
 
     /** ALTER on the topic. */
@@ -52,6 +52,14 @@ public final class TopicFilters {
             CreatePartitionsResponse::results, (response, topics) -> response.toBuilder().results(topics).build());
 
     private TopicFilters() {
+    }
+
+    /** A client that may only describe a topic still learns that it does not exist. */
+    private static ErrorCode deletion(ClientAccess access, @Nullable String name) {
+        boolean isKnownMissing = name != null && !access.has(AclOperation.DELETE, ResourceType.TOPIC, name)
+                && access.has(AclOperation.DESCRIBE, ResourceType.TOPIC, name)
+                && access.image().topics().topic(name) == null;
+        return isKnownMissing ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : Checks.topic(access, AclOperation.DELETE, name);
     }
 
     private static CreateTopicsResponse.CreatableTopicResult created(ClientAccess access,

@@ -231,11 +231,8 @@ public final class ListOffsetsHandler {
             }
             PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partitionIndex());
             ListedLog own = request.replicaId() == DEBUGGING_REPLICA_ID ? ListedLog.of(result.replica()) : null;
-            ErrorCode error = own != null ? ErrorCode.NONE : result.error();
-            if (error == ErrorCode.NONE) {
-                error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(),
-                        own != null ? own.leaderEpoch() : result.requireLeader().leaderEpoch());
-            }
+            ErrorCode error = own == null ? result.errorAt(asked.currentLeaderEpoch())
+                    : PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), own.leaderEpoch());
             if (error != ErrorCode.NONE) {
                 return respond(asked, error, OffsetFound.NOTHING, version);
             }

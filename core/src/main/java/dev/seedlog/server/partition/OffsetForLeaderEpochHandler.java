@@ -46,11 +46,7 @@ public final class OffsetForLeaderEpochHandler {
     private OffsetForLeaderEpochResponse.EpochEndOffset find(
             @Nullable Grant grant, String topic, OffsetForLeaderEpochRequest.OffsetForLeaderPartition asked) {
         PartitionLookup.Result result = lookup.find(grant, Uuid.ZERO, topic, asked.partition());
-        ErrorCode error = result.error();
-        if (error == ErrorCode.NONE) {
-            error = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(),
-                    result.requireLeader().leaderEpoch());
-        }
+        ErrorCode error = result.errorAt(asked.currentLeaderEpoch());
         EpochEnd end = error != ErrorCode.NONE ? EpochEnd.UNKNOWN
                 : result.requireLeader().log().tiers().endOffsetFor(asked.leaderEpoch());
         return OffsetForLeaderEpochResponse.EpochEndOffset.builder().partition(asked.partition())

@@ -88,10 +88,23 @@ class WrongEpochsTest {
     void clientsGetFencedOrUnknownLeaderEpoch() {
         assertEquals(ErrorCode.FENCED_LEADER_EPOCH, fetch(partition.leaderEpoch() - 1));
         assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, fetch(partition.leaderEpoch() + 1));
-        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, listOffsets(partition.leaderEpoch() - 1));
-        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, listOffsets(partition.leaderEpoch() + 1));
-        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, epochEnd(partition.leaderEpoch() - 1));
-        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, epochEnd(partition.leaderEpoch() + 1));
+        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, listOffsets(leader(), -1, partition.leaderEpoch() - 1));
+        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, listOffsets(leader(), -1, partition.leaderEpoch() + 1));
+        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, epochEnd(leader(), partition.leaderEpoch() - 1));
+        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, epochEnd(leader(), partition.leaderEpoch() + 1));
+    }
+
+    @Test
+    void aFollowerComparesTheEpochFirstAndListsItsOffsetsForDebugging() {
+        HostPort follower = cluster.node(partition.leaderId() % 3 + 1).address();
+        int epoch = partition.leaderEpoch();
+        assertEquals(ErrorCode.FENCED_LEADER_EPOCH, listOffsets(follower, -1, epoch - 1));
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, listOffsets(follower, -1, epoch));
+        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, listOffsets(follower, -1, epoch + 1));
+        assertEquals(ErrorCode.NONE, listOffsets(follower, -2, epoch));
+        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, listOffsets(follower, -2, epoch + 1));
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, epochEnd(follower, epoch));
+        assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, epochEnd(follower, epoch + 1));
     }
 
     @Test
@@ -134,8 +147,9 @@ class WrongEpochsTest {
         return cluster.node(partition.leaderId()).address();
     }
 
-    private ErrorCode listOffsets(int epoch) {
-        return ErrorCode.forCode(cluster.call(leader(), Api.LIST_OFFSETS, 6, ListOffsetsRequest.builder().replicaId(-1)
+    private ErrorCode listOffsets(HostPort broker, int replicaId, int epoch) {
+        return ErrorCode.forCode(cluster.call(broker, Api.LIST_OFFSETS, 6, ListOffsetsRequest.builder()
+                .replicaId(replicaId)
                 .topics(List.of(ListOffsetsRequest.ListOffsetsTopic.builder().name("orders")
                         .partitions(List.of(ListOffsetsRequest.ListOffsetsPartition.builder().partitionIndex(0)
                                 .currentLeaderEpoch(epoch).timestamp(-1).build()))
@@ -144,8 +158,8 @@ class WrongEpochsTest {
                 ListOffsetsResponse::read).topics().get(0).partitions().get(0).errorCode());
     }
 
-    private ErrorCode epochEnd(int epoch) {
-        return ErrorCode.forCode(cluster.call(leader(), Api.OFFSET_FOR_LEADER_EPOCH, 4, OffsetForLeaderEpochRequest
+    private ErrorCode epochEnd(HostPort broker, int epoch) {
+        return ErrorCode.forCode(cluster.call(broker, Api.OFFSET_FOR_LEADER_EPOCH, 4, OffsetForLeaderEpochRequest
                 .builder().replicaId(-1).topics(List.of(OffsetForLeaderEpochRequest.OffsetForLeaderTopic.builder()
                         .topic("orders").partitions(List.of(OffsetForLeaderEpochRequest.OffsetForLeaderPartition
                                 .builder().partition(0).currentLeaderEpoch(epoch).leaderEpoch(0).build()))

@@ -26,6 +26,8 @@ import dev.seedlog.wire.message.CreateTopicsRequest;
 import dev.seedlog.wire.message.CreateTopicsResponse;
 import dev.seedlog.wire.message.DeleteAclsRequest;
 import dev.seedlog.wire.message.DeleteAclsResponse;
+import dev.seedlog.wire.message.DeleteTopicsRequest;
+import dev.seedlog.wire.message.DeleteTopicsResponse;
 import dev.seedlog.wire.message.FetchRequest;
 import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
@@ -50,6 +52,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Permissions by the settings of the authorizer and by ACLs, which change while the node runs. */
@@ -127,6 +130,30 @@ class AclTest extends SingleNodeTest {
         assertEquals(0, create(alice, "a"));
         forbid(admin, "a");
         assertEquals(DENIED, create(alice, "a"));
+    }
+
+    @Test
+    void aUserWhoMayOnlyDescribeLearnsThatTheTopicToDeleteIsMissing() {
+        restartWith("authorizer.class.name", AUTHORIZER, "super.users", "User:admin;User:ANONYMOUS");
+        WireClient admin = login("admin");
+        WireClient alice = login("alice");
+        assertEquals(List.of(DENIED, DENIED), delete(alice, "a"));
+        allow(admin, "a", READ);
+        int unknown = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code();
+        assertEquals(List.of(unknown, unknown), delete(alice, "a"));
+        assertEquals(0, create(admin, "a"));
+        assertEquals(List.of(DENIED, DENIED), delete(alice, "a"));
+    }
+
+    /** The errors of the last version with only names, and of the first with ids. */
+    private static List<Integer> delete(WireClient client, String topic) {
+        return Stream.of(client.call(Api.DELETE_TOPICS, 5,
+                DeleteTopicsRequest.builder().timeoutMs(30_000).topicNames(List.of(topic)).build(),
+                DeleteTopicsResponse::read),
+                client.call(Api.DELETE_TOPICS, 6, DeleteTopicsRequest.builder().timeoutMs(30_000)
+                        .topics(List.of(DeleteTopicsRequest.DeleteTopicState.builder().name(topic).build())).build(),
+                        DeleteTopicsResponse::read))
+                .map(response -> (int) response.responses().get(0).errorCode()).toList();
     }
 
     /** A broker loads the ACLs before it serves any listener, including those that start early. */
