@@ -30,7 +30,7 @@ final class DescribedGroups {
         return new Group(group.groupId(), "classic", group.groupState(), group.protocolData(), null, null,
                 sorted(group.members().stream().map(member -> new Member(member.memberId(), member.groupInstanceId(),
                         member.clientId(), member.clientHost(), null,
-                        consumers ? assignment(member.memberAssignment()) : List.of(), null))));
+                        consumers ? assignment(member.memberAssignment()) : List.of(), null, null, null))));
     }
 
     /** The coordinator stores any bytes that the group's leader sends. Malformed ones count as no partitions. */
@@ -47,13 +47,24 @@ final class DescribedGroups {
                 group.assignmentEpoch(), sorted(group.members().stream().map(DescribedGroups::member)));
     }
 
+    /** Version 0 of the response has no member types. */
     private static Member member(ConsumerGroupDescribeResponse.Member member) {
-        SortedSet<TopicPartition> assigned = new TreeSet<>();
-        for (var topic : member.assignment().topicPartitions()) {
-            topic.partitions().forEach(index -> assigned.add(new TopicPartition(topic.topicName(), index)));
-        }
+        String protocol = switch (member.memberType()) {
+            case 0 -> "classic";
+            case 1 -> "consumer";
+            default -> null;
+        };
         return new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
-                member.memberEpoch(), List.copyOf(assigned), null);
+                member.memberEpoch(), partitions(member.assignment()), null, partitions(member.targetAssignment()),
+                protocol);
+    }
+
+    private static List<TopicPartition> partitions(ConsumerGroupDescribeResponse.Assignment assignment) {
+        SortedSet<TopicPartition> partitions = new TreeSet<>();
+        for (var topic : assignment.topicPartitions()) {
+            topic.partitions().forEach(index -> partitions.add(new TopicPartition(topic.topicName(), index)));
+        }
+        return List.copyOf(partitions);
     }
 
     static Group of(StreamsGroupDescribeResponse.DescribedGroup group) {
@@ -68,18 +79,24 @@ final class DescribedGroups {
                 group.assignmentEpoch(), sorted(group.members().stream().map(member -> member(member, sources))));
     }
 
-    /** A task reads the partition with its number in each source topic of its subtopology. */
     private static Member member(StreamsGroupDescribeResponse.Member member, Map<String, List<String>> sources) {
         var tasks = member.assignment();
-        SortedSet<TopicPartition> assigned = new TreeSet<>();
-        for (TaskIds active : tasks.activeTasks()) {
-            for (String topic : sources.getOrDefault(active.subtopologyId(), List.of())) {
-                active.partitions().forEach(index -> assigned.add(new TopicPartition(topic, index)));
+        return new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
+                member.memberEpoch(), inputs(tasks.activeTasks(), sources),
+                new GroupCalls.Tasks(names(tasks.activeTasks().stream()),
+                        names(Stream.concat(tasks.standbyTasks().stream(), tasks.warmupTasks().stream()))),
+                inputs(member.targetAssignment().activeTasks(), sources), null);
+    }
+
+    /** A task reads the partition with its number in each source topic of its subtopology. */
+    private static List<TopicPartition> inputs(List<TaskIds> tasks, Map<String, List<String>> sources) {
+        SortedSet<TopicPartition> partitions = new TreeSet<>();
+        for (TaskIds ids : tasks) {
+            for (String topic : sources.getOrDefault(ids.subtopologyId(), List.of())) {
+                ids.partitions().forEach(index -> partitions.add(new TopicPartition(topic, index)));
             }
         }
-        return new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
-                member.memberEpoch(), List.copyOf(assigned), new GroupCalls.Tasks(names(tasks.activeTasks().stream()),
-                        names(Stream.concat(tasks.standbyTasks().stream(), tasks.warmupTasks().stream()))));
+        return List.copyOf(partitions);
     }
 
     private static List<String> names(Stream<TaskIds> tasks) {

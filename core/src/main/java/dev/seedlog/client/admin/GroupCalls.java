@@ -67,9 +67,12 @@ public final class GroupCalls {
      * @param assignment its partitions. In a streams group, these are the inputs of its active tasks. Some of them do
      *        not exist if the sources of a subtopology have different partition counts.
      * @param tasks its tasks; null unless the group is a streams group
+     * @param target the partitions that it will have after the reconciliation; null if the group has no targets
+     * @param protocol the group protocol that it uses; null unless the group is a consumer group, which can mix two
      */
     public record Member(String memberId, @Nullable String instanceId, String clientId, String host,
-            @Nullable Integer epoch, List<TopicPartition> assignment, @Nullable Tasks tasks) {
+            @Nullable Integer epoch, List<TopicPartition> assignment, @Nullable Tasks tasks,
+            @Nullable List<TopicPartition> target, @Nullable String protocol) {
     }
 
     /**

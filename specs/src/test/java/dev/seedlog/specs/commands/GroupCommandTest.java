@@ -13,6 +13,8 @@ import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.RealCluster;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest.Subtopology;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
@@ -69,13 +71,44 @@ class GroupCommandTest {
             assertEquals("""
                     {"group":"billing","type":"consumer","state":"Stable","assignor":"uniform","epoch":2,\
                     "target_epoch":2,"total_lag":2,"members":[\
-                    {"member":"M","instance":null,"client":"app","host":"127.0.0.1","partitions":2,"epoch":2}],\
-                    "partitions":[{"topic":"orders","partition":0,"offset":1,"end_offset":3,"lag":2,"member":"M"},\
-                    {"topic":"orders","partition":1,"offset":null,"end_offset":0,"lag":null,"member":"M"}]}
+                    {"member":"M","instance":null,"client":"app","host":"127.0.0.1","partitions":2,\
+                    "target_partitions":2,"epoch":2,"protocol":"consumer"}],"partitions":[\
+                    {"topic":"orders","partition":0,"offset":1,"end_offset":3,"lag":2,"member":"M",\
+                    "target_member":"M"},\
+                    {"topic":"orders","partition":1,"offset":null,"end_offset":0,"lag":null,"member":"M",\
+                    "target_member":"M"}]}
                     """, group("describe billing --json").succeeds().replace(member.memberId(), "M"));
             assertNeitherMovedNorDeleted();
         }
         assertMovedAndDeleted();
+    }
+
+    @Test
+    void aMixedGroupShowsItsClassicMemberAndTheTargetOfThePartitionThatMoves() {
+        KafkaGroupMember.produce(cluster.bootstrapServers());
+        try (var member = new KafkaGroupMember(cluster.bootstrapServers(), "classic")) {
+            assertTrue(cluster.call(new SimpleCall<Void>(Api.CONSUMER_GROUP_HEARTBEAT,
+                    new AdminCall.CoordinatorOf("billing"),
+                    version -> ConsumerGroupHeartbeatRequest.builder().groupId("billing").memberId("new")
+                            .rebalanceTimeoutMs(60_000).subscribedTopicNames(List.of("orders"))
+                            .topicPartitions(List.of()).build(),
+                    (body, version) -> AdminCall.Response
+                            .failed(ConsumerGroupHeartbeatResponse.read(body, version).errorCode(), null)))
+                    .isOk());
+            String shown = group("describe billing").succeeds().replace(member.memberId(), "old")
+                    .replaceAll(" +", " ").replaceAll("\\S+(?= 127)", "C");
+            assertEquals("""
+                    MEMBERS
+                    MEMBER INSTANCE CLIENT HOST PARTITIONS TARGET PARTITIONS EPOCH PROTOCOL
+                    old - C 127.0.0.1 2 1 1 classic
+                    new - C 127.0.0.1 0 1 2 consumer
+
+                    PARTITIONS
+                    TOPIC PARTITION OFFSET END OFFSET LAG MEMBER TARGET MEMBER
+                    orders 0 1 3 2 old old
+                    orders 1 - 0 - old new
+                    """, shown.substring(shown.indexOf("MEMBERS")));
+        }
     }
 
     @Test
@@ -96,14 +129,14 @@ class GroupCommandTest {
                 TOTAL LAG -
 
                 MEMBERS
-                MEMBER INSTANCE CLIENT HOST PARTITIONS EPOCH ACTIVE TASKS STANDBY TASKS
-                thread - C 127.0.0.1 3 2 0_0,0_1 -
+                MEMBER INSTANCE CLIENT HOST PARTITIONS TARGET PARTITIONS EPOCH ACTIVE TASKS STANDBY TASKS
+                thread - C 127.0.0.1 3 3 2 0_0,0_1 -
 
                 PARTITIONS
-                TOPIC PARTITION OFFSET END OFFSET LAG MEMBER
-                orders 0 - 3 - thread
-                orders 1 - 0 - thread
-                refunds 0 - 0 - thread
+                TOPIC PARTITION OFFSET END OFFSET LAG MEMBER TARGET MEMBER
+                orders 0 - 3 - thread thread
+                orders 1 - 0 - thread thread
+                refunds 0 - 0 - thread thread
                 """, group("describe billing").succeeds().replaceAll(" +", " ").replaceAll("\\S+(?= 127)", "C"));
         assertNeitherMovedNorDeleted();
         streamsHeartbeat(StreamsGroupHeartbeatRequest.builder().memberEpoch(-1));

@@ -10,7 +10,6 @@ import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.GroupCalls;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,6 +30,8 @@ import picocli.CommandLine.Parameters;
             + " fails."})
 @Examples("seedlog group describe billing")
 final class GroupDescribe extends ClientCommand {
+
+    private static final int COMMON_COLUMNS = 5;
 
     @Parameters(paramLabel = "GROUP", description = "The group id.")
     @LateInit
@@ -45,21 +48,26 @@ final class GroupDescribe extends ClientCommand {
         }
         // A group of an unknown type, or one that was deleted a moment ago, shows only its offsets.
         List<GroupCalls.Member> members = group == null ? List.of() : group.members();
-        Map<TopicPartition, String> owners = new TreeMap<>();
-        members.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member.memberId())));
+        Map<TopicPartition, String> owners = holders(members, GroupCalls.Member::assignment);
+        Map<TopicPartition, String> targets = holders(members, GroupCalls.Member::target);
         SortedSet<TopicPartition> partitions = new TreeSet<>(committed.keySet());
         partitions.addAll(owners.keySet());
+        partitions.addAll(targets.keySet());
         EndOffsets ends = EndOffsets.of(session, partitions);
         partitions.removeIf(partition -> !committed.containsKey(partition) && !ends.exists(partition));
 
-        Table table = new Table("TOPIC", "PARTITION", "OFFSET", "END OFFSET", "LAG", "MEMBER");
+        String[] headings = {"TOPIC", "PARTITION", "OFFSET", "END OFFSET", "LAG", "MEMBER", "TARGET MEMBER"};
+        int columns = headings.length - (members.stream().anyMatch(member -> member.target() != null) ? 0 : 1);
+        Table table = new Table(Arrays.copyOf(headings, columns));
         long totalLag = 0;
         for (TopicPartition partition : partitions) {
             Long offset = committed.get(partition);
             Long end = ends.get(partition);
             Long lag = offset == null || end == null ? null : end - offset;
             totalLag += lag == null ? 0 : Math.max(0, lag);
-            table.add(partition.topic(), partition.partition(), offset, end, lag, owners.get(partition));
+            @Nullable Object[] row = {partition.topic(), partition.partition(), offset, end, lag, owners.get(partition),
+                targets.get(partition)};
+            table.add(Arrays.copyOf(row, columns));
         }
         print(report(group).field("TOTAL LAG", ends.failures().isEmpty() && !committed.isEmpty() ? totalLag : null)
                 .table("MEMBERS", table(members, ends)).table("PARTITIONS", table));
@@ -74,23 +82,37 @@ final class GroupDescribe extends ClientCommand {
                 : report.field("EPOCH", group.epoch()).field("TARGET EPOCH", group.targetEpoch());
     }
 
-    /** Only the types of groups that have epochs or tasks get these columns. */
-    private static Table table(List<GroupCalls.Member> members, EndOffsets ends) {
-        List<String> headings = new ArrayList<>(List.of("MEMBER", "INSTANCE", "CLIENT", "HOST", "PARTITIONS"));
-        if (members.stream().anyMatch(member -> member.epoch() != null)) {
-            headings.add("EPOCH");
-        }
-        if (members.stream().anyMatch(member -> member.tasks() != null)) {
-            headings.addAll(List.of("ACTIVE TASKS", "STANDBY TASKS"));
-        }
-        Table table = new Table(headings.toArray(String[]::new));
+    private static Map<TopicPartition, String> holders(List<GroupCalls.Member> members,
+            Function<GroupCalls.Member, @Nullable List<TopicPartition>> partitionsOf) {
+        Map<TopicPartition, String> holders = new TreeMap<>();
         for (GroupCalls.Member member : members) {
-            GroupCalls.Tasks tasks = member.tasks();
-            @Nullable Object[] row = {member.memberId(), member.instanceId(), Cell.noneIfEmpty(member.clientId()),
-                member.host().replaceFirst("^/", ""), member.assignment().stream().filter(ends::exists).count(),
-                member.epoch(), tasks == null ? null : tasks.active(), tasks == null ? null : tasks.standby()};
-            table.add(Arrays.copyOf(row, headings.size()));
+            List<TopicPartition> partitions = partitionsOf.apply(member);
+            if (partitions != null) {
+                partitions.forEach(partition -> holders.put(partition, member.memberId()));
+            }
         }
+        return holders;
+    }
+
+    /** A column after the fifth is shown only if the type of the group has values for it. */
+    private static Table table(List<GroupCalls.Member> members, EndOffsets ends) {
+        List<String> headings = List.of("MEMBER", "INSTANCE", "CLIENT", "HOST", "PARTITIONS", "TARGET PARTITIONS",
+                "EPOCH", "PROTOCOL", "ACTIVE TASKS", "STANDBY TASKS");
+        List<@Nullable Object[]> rows = members.stream().map(member -> row(member, ends)).toList();
+        List<Integer> shown = IntStream.range(0, headings.size())
+                .filter(column -> column < COMMON_COLUMNS || rows.stream().anyMatch(row -> row[column] != null))
+                .boxed().toList();
+        Table table = new Table(shown.stream().map(headings::get).toArray(String[]::new));
+        rows.forEach(row -> table.add(shown.stream().<@Nullable Object>map(column -> row[column]).toArray()));
         return table;
+    }
+
+    private static @Nullable Object[] row(GroupCalls.Member member, EndOffsets ends) {
+        GroupCalls.Tasks tasks = member.tasks();
+        List<TopicPartition> target = member.target();
+        return new @Nullable Object[] {member.memberId(), member.instanceId(), Cell.noneIfEmpty(member.clientId()),
+            member.host().replaceFirst("^/", ""), member.assignment().stream().filter(ends::exists).count(),
+            target == null ? null : target.stream().filter(ends::exists).count(), member.epoch(), member.protocol(),
+            tasks == null ? null : tasks.active(), tasks == null ? null : tasks.standby()};
     }
 }
