@@ -60,7 +60,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.13.4</junit.version>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <lz4.version>1.12.1</lz4.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- The version that Kafka's jars use in our tests. -->

@@ -75,7 +75,7 @@ change_features() {
     background+=("$producer")
     until grep -q 'records sent' "$scratch/features" || ! kill -0 "$producer" 2>/dev/null; do sleep 0.1; done
     for change in "downgrade --feature transaction.version=1" "downgrade --feature transaction.version=0" \
-        "upgrade --release-version 4.3"; do
+        "upgrade --release-version 4.4"; do
         # shellcheck disable=SC2086 # these are several arguments
         tool $tools.FeatureCommand --bootstrap-server "$bootstrap" $change >"$scratch/change" 2>&1 \
             || fail "kafka-features $change: $(<"$scratch/change")"

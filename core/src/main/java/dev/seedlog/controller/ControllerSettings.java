@@ -8,6 +8,7 @@ import dev.seedlog.base.config.Config;
  * The settings of the controller.
  *
  * @param clusterId the cluster id
+ * @param nodeId the id of this node
  * @param defaultPartitions {@code num.partitions}
  * @param defaultReplicationFactor {@code default.replication.factor}
  * @param minInSyncReplicas {@code min.insync.replicas} of this node, for a new cluster
@@ -15,7 +16,7 @@ import dev.seedlog.base.config.Config;
  * @param sessionTimeoutNanos {@code broker.session.timeout.ms}
  * @param intervals the intervals of periodic tasks
  */
-public record ControllerSettings(String clusterId, int defaultPartitions, short defaultReplicationFactor,
+public record ControllerSettings(String clusterId, int nodeId, int defaultPartitions, short defaultReplicationFactor,
         int minInSyncReplicas, boolean deleteTopicEnable, long sessionTimeoutNanos,
         Intervals intervals) {
 
@@ -35,10 +36,10 @@ public record ControllerSettings(String clusterId, int defaultPartitions, short 
     }
 
     /** The settings of a node's configuration. */
-    public static ControllerSettings of(String clusterId, Config config) {
+    public static ControllerSettings of(String clusterId, int nodeId, Config config) {
         long rebalanceNanos = config.getBoolean(BrokerConfigKeys.AUTO_LEADER_REBALANCE_ENABLE)
                 ? Nanos.ofSeconds(config.getLong(BrokerConfigKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS)) : 0;
-        return new ControllerSettings(clusterId, config.getInt(BrokerConfigKeys.NUM_PARTITIONS),
+        return new ControllerSettings(clusterId, nodeId, config.getInt(BrokerConfigKeys.NUM_PARTITIONS),
                 (short) config.getInt(BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR),
                 config.getInt(BrokerConfigKeys.MIN_INSYNC_REPLICAS),
                 config.getBoolean(BrokerConfigKeys.DELETE_TOPIC_ENABLE),

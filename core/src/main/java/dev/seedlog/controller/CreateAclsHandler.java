@@ -6,7 +6,10 @@ import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.AclFilter;
 import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.AclsImage;
+import dev.seedlog.metadata.AddressRange;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.CreateAclsRequest;
@@ -31,6 +34,7 @@ public final class CreateAclsHandler {
     private static final byte CLUSTER = 4;
 
     private final AclsImage acls;
+    private final MetadataVersion version;
     private final RandomSource random;
     private final RecordList records = new RecordList();
     private final SortedSet<AclCreation> created = new TreeSet<>(Comparator.comparing(AclCreation::resourceName)
@@ -38,8 +42,9 @@ public final class CreateAclsHandler {
             .thenComparing(AclCreation::resourceType).thenComparing(AclCreation::resourcePatternType)
             .thenComparing(AclCreation::operation).thenComparing(AclCreation::permissionType));
 
-    CreateAclsHandler(AclsImage acls, RandomSource random) {
-        this.acls = acls;
+    CreateAclsHandler(MetadataImage image, RandomSource random) {
+        this.acls = image.security().acls();
+        this.version = image.metadataVersion();
         this.random = random;
     }
 
@@ -47,18 +52,32 @@ public final class CreateAclsHandler {
         List<AclCreationResult> results = new ArrayList<>(request.creations().size());
         for (AclCreation wanted : request.creations()) {
             String problem = problem(wanted);
-            if (problem == null && created.add(wanted) && !exists(wanted)) {
+            Rejection result = problem == null ? checkHost(wanted.host())
+                    : new Rejection(ErrorCode.INVALID_REQUEST, problem);
+            if (result.error() == ErrorCode.NONE && created.add(wanted) && !exists(wanted)) {
                 records.add(AccessControlEntryRecord.builder().id(RandomUuids.draw(random))
                         .resourceType(wanted.resourceType()).resourceName(wanted.resourceName())
                         .patternType(wanted.resourcePatternType()).principal(wanted.principal()).host(wanted.host())
                         .operation(wanted.operation()).permissionType(wanted.permissionType()).build());
             }
-            Rejection result = problem == null ? Rejection.of(ErrorCode.NONE)
-                    : new Rejection(ErrorCode.INVALID_REQUEST, problem);
             results.add(AclCreationResult.builder().errorCode(result.error().code()).errorMessage(result.message())
                     .build());
         }
         return Decision.atomic(records.list(), CreateAclsResponse.builder().results(results).build());
+    }
+
+    private Rejection checkHost(String host) {
+        if (host.isEmpty()) {
+            return new Rejection(ErrorCode.INVALID_REQUEST, "An ACL needs a host: an address, a range, or *.");
+        }
+        if (AddressRange.isMeant(host) && !version.hasCidrAcls()) {
+            return new Rejection(ErrorCode.UNSUPPORTED_VERSION, "A range of addresses needs " + MetadataVersion.FEATURE
+                    + " " + MetadataVersion.V4_4_IV1 + " or later.");
+        }
+        return AddressRange.isMeant(host) && AddressRange.parse(host) == null
+                ? new Rejection(ErrorCode.INVALID_REQUEST,
+                        "Invalid CIDR notation in the host: it must be like 10.0.0.0/8 or 2001:db8::/32.")
+                : Rejection.of(ErrorCode.NONE);
     }
 
     private boolean exists(AclCreation wanted) {
@@ -102,7 +121,7 @@ public final class CreateAclsHandler {
         @Override
         protected Decision<MetadataRecord, CreateAclsResponse> decide(CallContext call, CreateAclsRequest request) {
             ControllerState controller = call.controller();
-            return new CreateAclsHandler(controller.image().security().acls(), controller.random()).decide(request);
+            return new CreateAclsHandler(controller.image(), controller.random()).decide(request);
         }
 
         @Override

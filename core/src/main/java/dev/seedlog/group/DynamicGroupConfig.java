@@ -1,5 +1,7 @@
 package dev.seedlog.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.GroupConfigKey;
@@ -7,6 +9,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataView;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the current settings of the broker, and those with which single groups override them (KIP-848). */
 public final class DynamicGroupConfig {
@@ -27,14 +30,24 @@ public final class DynamicGroupConfig {
     /** The value for a group. Its own value is kept within the broker's limits, which may have changed since. */
     public int of(String groupId, GroupConfigKey key) {
         Config config = broker();
-        String own = metadata.image().configs().value(new ConfigResource(ConfigResource.GROUP, groupId),
-                key.ofGroup().name());
+        String own = ownText(groupId, key);
         if (own == null) {
             return config.getInt(key.ofBroker());
         }
         int value = (Integer) key.ofGroup().parse(own);
         int atLeastMin = key.min() == null ? value : Math.max(value, config.getInt(key.min()));
         return key.max() == null ? atLeastMin : Math.min(atLeastMin, config.getInt(key.max()));
+    }
+
+    /** The value for a group, of a key that has any type and no limits. */
+    public Object valueOf(String groupId, GroupConfigKey key) {
+        String own = ownText(groupId, key);
+        return requireNonNull(own == null ? broker().value(key.ofBroker()) : key.ofGroup().parse(own));
+    }
+
+    private @Nullable String ownText(String groupId, GroupConfigKey key) {
+        return metadata.image().configs().value(new ConfigResource(ConfigResource.GROUP, groupId),
+                key.ofGroup().name());
     }
 
     /** Whether a type of groups is switched on, by its feature and by {@code group.coordinator.rebalance.protocols}. */

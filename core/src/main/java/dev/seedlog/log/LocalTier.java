@@ -58,8 +58,34 @@ public final class LocalTier {
         return parts;
     }
 
+    /**
+     * The settled segments from an offset on that are due for upload. A segment is due once it has reached {@code
+     * log.remote.copy.lag.ms} or {@code log.remote.copy.lag.bytes}, or the topic's own lags (KIP-1241). While the
+     * directory is short of room, all are due.
+     */
+    public List<Part> dueSegments(long fromOffset) {
+        List<Part> closed = closedSegments(fromOffset, settledOffset());
+        TieringConfig config = log.config().tiering();
+        if (closed.isEmpty() || config.copyLagMs() == 0 || config.copyLagBytes() == 0 || log.space().isShort()) {
+            return closed;
+        }
+        long nowMs = log.state().context.clock().epochMillis();
+        long newerBytes = bytesFrom(fromOffset);
+        int count = 0;
+        for (; count < closed.size(); count++) {
+            long ageMs = nowMs - closed.get(count).timestampMs();
+            newerBytes -= closed.get(count).sizeBytes();
+            // A timestamp in the future must not delay the upload.
+            boolean isOld = config.copyLagMs() > 0 && (ageMs < 0 || ageMs >= config.copyLagMs());
+            if (!isOld && (config.copyLagBytes() < 0 || newerBytes < config.copyLagBytes())) {
+                break;
+            }
+        }
+        return closed.subList(0, count);
+    }
+
     /** The limit for uploads: the last stable offset, once that is certain and the last compaction has ended. */
-    public long settledOffset() {
+    private long settledOffset() {
         return log.state().compaction == null ? log.state().settledOffset() : log.logStartOffset();
     }
 

@@ -6,7 +6,7 @@ import java.util.Comparator;
  * An ACL as clients see it, without the id that the controller gives it.
  *
  * @param principal a principal such as {@code User:alice}; {@code User:*} stands for all users
- * @param host the IP address of the client, or {@link #ALL_HOSTS}
+ * @param host the IP address of the client, an {@link AddressRange}, or {@link #ALL_HOSTS}
  * @param operation the code of an {@link AclOperation}, or {@link #ALL_OPERATIONS}
  * @param permission {@link #ALLOW} or {@link #DENY}
  */

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.wire.metadata.AccessControlEntryRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
@@ -19,11 +22,14 @@ public record AclsImage(TreePMap<Uuid, AccessControlEntryRecord> byId, AclIndex 
     /** There are no ACLs. */
     public static final AclsImage EMPTY = new AclsImage(TreePMap.empty(), AclIndex.EMPTY, TreePMap.empty());
 
-    /** The principal and the host of an ACL, each of which may be a wildcard. */
+    /** The principal and the host of an ACL, each of which may be a wildcard. A principal's ranges come last. */
     public record Grantee(String principal, String host) implements Comparable<Grantee> {
         @Override
         public int compareTo(Grantee that) {
             int order = principal.compareTo(that.principal);
+            if (order == 0) {
+                order = Boolean.compare(AddressRange.isMeant(host), AddressRange.isMeant(that.host));
+            }
             return order != 0 ? order : host.compareTo(that.host);
         }
     }
@@ -31,6 +37,21 @@ public record AclsImage(TreePMap<Uuid, AccessControlEntryRecord> byId, AclIndex 
     /** The ACLs with exactly this principal and host. */
     public AclIndex of(String principal, String host) {
         return byGrantee.getOrDefault(new Grantee(principal, host), AclIndex.EMPTY);
+    }
+
+    /** The ACLs with exactly this principal whose host is a client's address, a range with it, or the wildcard. */
+    public List<AclIndex> matching(String principal, String address) {
+        List<AclIndex> matching = new ArrayList<>(List.of(of(principal, address), of(principal, AclBinding.ALL_HOSTS)));
+        // No valid range sorts before a slash.
+        Map.Entry<Grantee, AclIndex> next = byGrantee.higherEntry(new Grantee(principal, "/"));
+        while (next != null && next.getKey().principal().equals(principal)) {
+            AddressRange range = AddressRange.parse(next.getKey().host());
+            if (range != null && range.contains(address)) {
+                matching.add(next.getValue());
+            }
+            next = byGrantee.higherEntry(next.getKey());
+        }
+        return matching;
     }
 
     AclsImage plus(AccessControlEntryRecord acl) {

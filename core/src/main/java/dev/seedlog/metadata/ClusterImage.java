@@ -40,6 +40,10 @@ public record ClusterImage(TreePMap<Integer, BrokerImage> brokers,
         return new ClusterImage(brokers.minus(id), controllers);
     }
 
+    ClusterImage withoutController(int id) {
+        return new ClusterImage(brokers, controllers.minus(id));
+    }
+
     ClusterImage with(ControllerImage controller) {
         return new ClusterImage(brokers, controllers.plus(controller.id(), controller));
     }

@@ -6,6 +6,7 @@ import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import dev.seedlog.wire.metadata.RegisterControllerRecord;
 import dev.seedlog.wire.metadata.UnfenceBrokerRecord;
 import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
+import dev.seedlog.wire.metadata.UnregisterControllerRecord;
 
 /** Applies the records about brokers and controllers. */
 final class ClusterRecords {
@@ -22,6 +23,12 @@ final class ClusterRecords {
         }
         if (record.value() instanceof UnregisterBrokerRecord gone) {
             return cluster.withoutBroker(existing(cluster, gone.brokerId(), gone.brokerEpoch()).id());
+        }
+        if (record.value() instanceof UnregisterControllerRecord gone) {
+            if (!cluster.controllers().containsKey(gone.controllerId())) {
+                throw new IllegalArgumentException("controller " + gone.controllerId() + " is not registered");
+            }
+            return cluster.withoutController(gone.controllerId());
         }
         if (record.value() instanceof FenceBrokerRecord fence) {
             return cluster.with(existing(cluster, fence.id(), fence.epoch()).withFenced(true));

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The supported levels of the feature {@code metadata.version}, which determines the records that the controller may
- * write (KIP-778). The highest is that of Kafka 4.3, the lowest is the first that Kafka 4 supports.
+ * write (KIP-778). The highest is that of Kafka 4.4, the lowest is the first that Kafka 4 supports.
  */
 public enum MetadataVersion {
 
@@ -56,7 +56,13 @@ public enum MetadataVersion {
     /** Streams groups (KIP-1071). */
     V4_2_IV1(29, "4.2-IV1"),
     /** Cordoned directories (KIP-1066). */
-    V4_3_IV0(30, "4.3-IV0");
+    V4_3_IV0(30, "4.3-IV0"),
+    /** Dead-letter queues of share groups (KIP-1191). */
+    V4_4_IV0(31, "4.4-IV0"),
+    /** Ranges of addresses in ACLs (KIP-1276). */
+    V4_4_IV1(32, "4.4-IV1"),
+    /** Unregistration of controllers (KIP-1312). */
+    V4_4_IV2(33, "4.4-IV2");
 
     /** The feature's name in records and requests. */
     public static final String FEATURE = "metadata.version";
@@ -65,7 +71,7 @@ public enum MetadataVersion {
     public static final MetadataVersion LOWEST = V3_3_IV3;
 
     /** The level of a new cluster. */
-    public static final MetadataVersion LATEST = V4_3_IV0;
+    public static final MetadataVersion LATEST = V4_4_IV2;
 
     private static final List<MetadataVersion> ALL = List.of(values());
 
@@ -119,6 +125,7 @@ public enum MetadataVersion {
     public boolean changesRecords() {
         return switch (this) {
             case V3_4_IV0, V3_5_IV2, V3_6_IV1, V3_6_IV2, V3_7_IV0, V3_7_IV2, V4_0_IV1, V4_3_IV0 -> true;
+            case V4_4_IV1, V4_4_IV2 -> true;
             default -> false;
         };
     }
@@ -176,6 +183,16 @@ public enum MetadataVersion {
     /** Whether log directories can be cordoned (KIP-1066). */
     public boolean hasCordonedDirectories() {
         return isAtLeast(V4_3_IV0);
+    }
+
+    /** Whether the host of an ACL can be a range of addresses (KIP-1276). */
+    public boolean hasCidrAcls() {
+        return isAtLeast(V4_4_IV1);
+    }
+
+    /** Whether controllers can be unregistered (KIP-1312). */
+    public boolean hasControllerUnregistration() {
+        return isAtLeast(V4_4_IV2);
     }
 
     /** Whether a shrinking ISR increases the leader epoch. */

@@ -47,7 +47,8 @@ public final class RecordApplier {
                 case FEATURE_LEVEL ->
                         image.with(features(image.features(), (FeatureLevelRecord) record.value(), offset));
                 case REGISTER_BROKER, UNREGISTER_BROKER, FENCE_BROKER, UNFENCE_BROKER, BROKER_REGISTRATION_CHANGE,
-                        REGISTER_CONTROLLER -> image.with(ClusterRecords.apply(image.cluster(), record));
+                        REGISTER_CONTROLLER, UNREGISTER_CONTROLLER ->
+                        image.with(ClusterRecords.apply(image.cluster(), record));
                 case TOPIC -> image.with(topic(image.topics(), (TopicRecord) record.value()));
                 case PARTITION -> image.with(partition(image.topics(), (PartitionRecord) record.value()));
                 case PARTITION_CHANGE -> image.with(change(image.topics(), (PartitionChangeRecord) record.value()));

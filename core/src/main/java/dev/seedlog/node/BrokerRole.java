@@ -21,10 +21,10 @@ import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.server.admin.AdminApis;
 import dev.seedlog.server.admin.AdminService;
-import dev.seedlog.server.admin.ClusterIdentity;
 import dev.seedlog.server.admission.ConnectionRateLimits;
 import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.config.EffectiveBrokerConfigs;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.wire.frame.PeerVersions;
@@ -92,7 +92,8 @@ final class BrokerRole {
     /** Opens the listeners without serving clients yet, and registers with the controller. */
     void register(BrokerLifecycle.Listener listener, QuorumObserver observer) {
         serving = new ShardServing(env, config, data, quorum::image,
-                new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion), node.mailbox());
+                new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion), node.mailbox(),
+                node.directories().requireClusterId());
         serving.add(adminService(serving.internalTopics()));
         serving.begin(node.admission(), node.workers().gate());
         node.listeners().open(serving.clients(), false);

@@ -56,7 +56,8 @@ final class ControllerApis {
         internal.registerReplication(new QuorumHandlers(quorum.driver(), probes));
         internal.registerNodes(controller, watches::heard);
         internal.registerForwarding(new EnvelopeHandler(forwarded, quorum::isActive, failures));
-        new ApiVersionsHandler(apis, quorum::image, new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion))
+        new ApiVersionsHandler(apis, quorum::image, new FeatureFacts(quorum::appliedOffset, quorum::kraftVersion),
+                null)
                 .register(here);
         SaslHandlers.register(here);
         apis.addAll(here.definitions(), here, stages);

@@ -29,7 +29,6 @@ import dev.seedlog.replica.leader.TurnBudget;
 import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.request.memory.MemoryBudget;
 import dev.seedlog.server.admin.AdminApis;
-import dev.seedlog.server.admin.ClusterIdentity;
 import dev.seedlog.server.admission.ConnectionCounts;
 import dev.seedlog.server.admission.ConnectionLimits;
 import dev.seedlog.server.config.BrokerConfigSchema;
@@ -40,6 +39,7 @@ import dev.seedlog.server.pipeline.RequestPipeline;
 import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.server.security.StandardAuthorizer;
+import dev.seedlog.server.service.ClusterIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -111,7 +111,7 @@ final class ControllerRole {
     /** The state machine of the controller; {@code firstRecords} are appended if this node founds the cluster. */
     Controller controller(List<MetadataRecord> firstRecords) {
         NodeLimits limits = NodeLimits.of(env, config);
-        Controller made = new Controller(ControllerSettings.of(clusterId, config.config()),
+        Controller made = new Controller(ControllerSettings.of(clusterId, config.nodeId(), config.config()),
                 new BrokerConfigSchema(config), env.random().fork("controller"), firstRecords,
                 ControllerRegistration.featuresOf(env),
                 new MetadataBudget(limits.metadataBytes(), limits.replicasOfUnknownBrokers(), env.clock()));

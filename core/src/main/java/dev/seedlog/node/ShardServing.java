@@ -22,6 +22,7 @@ import dev.seedlog.server.sasl.SaslListeners;
 import dev.seedlog.server.security.CertificatePrincipals;
 import dev.seedlog.server.service.ApiVersionsHandler;
 import dev.seedlog.server.service.BrokerService;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.service.SaslHandlers;
@@ -59,7 +60,7 @@ final class ShardServing {
 
     /** Creates the services that every shard has. */
     ShardServing(ShardEnv env, NodeConfig config, DataPlane data, MetadataView metadata, FeatureFacts features,
-            ShardMailbox mailbox) {
+            ShardMailbox mailbox, String clusterId) {
         forClients = new ApiTable(Dialect.of(env));
         shard = new ServiceHost(env, config, data, metadata, mailbox);
         logins = data.logins().listeners();
@@ -69,7 +70,8 @@ final class ShardServing {
         add(groups);
         add(new TransactionService(shard, groups.coordinators(), data.controller()::allocateProducerIds));
         add(new TelemetryService(shard));
-        apiVersions = new ApiVersionsHandler(forClients, metadata, features);
+        apiVersions = new ApiVersionsHandler(forClients, metadata, features,
+                new ClusterIdentity(clusterId, config.nodeId()));
         apiVersions.register(localApis);
         SaslHandlers.register(localApis);
     }

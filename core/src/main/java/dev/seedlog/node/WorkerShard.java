@@ -135,7 +135,7 @@ final class WorkerShard implements ShardProgram {
         image = follow.image();
         metadataOffset = follow.offset();
         FeatureFacts features = new FeatureFacts(() -> metadataOffset, follow::kraftVersion);
-        serving = new ShardServing(env, config, requireData(), () -> image, features, mailbox);
+        serving = new ShardServing(env, config, requireData(), () -> image, features, mailbox, follow.clusterId());
         serving.begin(follow.offers(), admission);
         shareListeners(follow);
         requireData().start(image, follow.clusterId());

@@ -92,7 +92,8 @@ public final class ControllerHost implements ControllerGateway {
         SnapshotId snapshot = driver.snapshots().upTo(driver.log().logEndOffset());
         if (snapshot.isPresent()) {
             long offset = Math.max(0, snapshot.endOffset() - 1);
-            new SnapshotReader(env.disk(), recordReader).read(driver.snapshots().path(snapshot), offset).records()
+            new SnapshotReader(env.disk(), recordReader).readState(driver.snapshots().path(snapshot), snapshot)
+                    .records()
                     .forEach(record -> host.replay(record, offset));
             loadedOffset = Math.max(loadedOffset, snapshot.endOffset());
         }

@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>With {@code controller.quorum.voters}, voters are static and kraft.version is 0. Otherwise kraft.version is 1, and
  * a snapshot at offset 0 contains it and the first voters, as after Kafka's format command.
+ *
+ * <p>Kafka 4.4 writes the first records into that snapshot instead of {@code bootstrap.checkpoint} (KIP-1170). This class
+ * reads both forms. It writes the older one, which all releases of Kafka and Seedlog can read.
  */
 public final class MetadataBootstrap {
 
@@ -147,6 +150,8 @@ public final class MetadataBootstrap {
                 } else {
                     onReady.accept(records);
                 }
+            } else if (readFirstSnapshot()) {
+                startFromSnapshot();
             } else if (initial != null && isUnused(env.disk(), directory.path())) {
                 records = initial.records();
                 format(initial);
@@ -159,6 +164,27 @@ public final class MetadataBootstrap {
         } catch (RuntimeException e) {
             onFailure.accept("the metadata directory cannot be used: " + e.getMessage());
         }
+    }
+
+    /** Takes the records of the snapshot at offset 0, and returns whether it has any. */
+    private boolean readFirstSnapshot() {
+        records = env.disk().exists(firstSnapshot()) ? read(firstSnapshot()) : List.of();
+        return !records.isEmpty();
+    }
+
+    /** The snapshot gets the voters if it lacks them. It keeps its records, because no other file has them yet. */
+    private void startFromSnapshot() {
+        if (initial != null && initial.voters().size() > 0 && isUnused(env.disk(), directory.path())
+                && !new SnapshotReader(env.disk(), recordReader).readControls(firstSnapshot()).hasVoters()) {
+            writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION, initial.voters(),
+                    records);
+        } else {
+            onReady.accept(records);
+        }
+    }
+
+    private String firstSnapshot() {
+        return QuorumOpening.path(directory) + "/" + SnapshotId.BOOTSTRAP.fileName();
     }
 
     /** Only an empty log needs the records, so a used one outlives their damage. */
@@ -186,8 +212,7 @@ public final class MetadataBootstrap {
 
     /** Whether the directory was formatted as an observer's, and the node has not joined a quorum yet. */
     private boolean lacksVoters() {
-        return isUnused(env.disk(), directory.path())
-                && !env.disk().exists(QuorumOpening.path(directory) + "/" + SnapshotId.BOOTSTRAP.fileName());
+        return isUnused(env.disk(), directory.path()) && !env.disk().exists(firstSnapshot());
     }
 
     /**
@@ -196,17 +221,18 @@ public final class MetadataBootstrap {
     private void format(InitialMetadata content) {
         if (content.isProvisional()) {
             env.probes().report(LOG, new QuorumEvent.FoundNoMetadata(directory.path()));
-            writeVoters(MetadataRepair.MARKER, 0, VoterSet.EMPTY);
+            writeVoters(MetadataRepair.MARKER, 0, VoterSet.EMPTY, List.of());
         } else if (content.voters().size() > 0) {
-            writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION, content.voters());
+            writeVoters(SnapshotId.BOOTSTRAP.fileName(), ControlHistory.DYNAMIC_VOTERS_VERSION, content.voters(),
+                    List.of());
         } else {
             writeRecords();
         }
     }
 
-    private void writeVoters(String fileName, int kraftVersion, VoterSet voterSet) {
+    private void writeVoters(String fileName, int kraftVersion, VoterSet voterSet, List<MetadataRecord> kept) {
         byte[] voters = SnapshotEncoder.encode(builder, SnapshotId.BOOTSTRAP.epoch(), env.clock().epochMillis(),
-                env.clock().epochMillis(), kraftVersion, voterSet, List.of());
+                env.clock().epochMillis(), kraftVersion, voterSet, kept);
         String partition = QuorumOpening.path(directory);
         env.disk().createDirectories(partition);
         writing = 2;

@@ -64,7 +64,7 @@ public final class MetadataLoader {
         }
         env.probes().hit("quorum.snapshot.loaded");
         SnapshotReader.Content content = new SnapshotReader(env.disk(), recordReader)
-                .read(driver.snapshots().path(id), Math.max(0, id.endOffset() - 1));
+                .readState(driver.snapshots().path(id), id);
         loader.snapshot(id.endOffset(), id.epoch(), content.lastContainedTimestampMs(), content.records());
         if (id.endOffset() > 0) {
             env.probes().report(LOG, new QuorumEvent.LoadedSnapshot(id.endOffset(), id.epoch()));

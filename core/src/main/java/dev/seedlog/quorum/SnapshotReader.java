@@ -13,6 +13,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataRecordCodec;
 import dev.seedlog.raft.ControlRecord;
+import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.raft.message.ControlRecords;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.BatchCursor;
@@ -51,6 +52,10 @@ final class SnapshotReader {
      * @param records the metadata records; their offsets are irrelevant
      */
     record Content(long lastContainedTimestampMs, List<ControlRecord> controls, List<MetadataRecord> records) {
+
+        boolean hasVoters() {
+            return controls.stream().anyMatch(ControlRecord.Voters.class::isInstance);
+        }
     }
 
     /**
@@ -62,6 +67,16 @@ final class SnapshotReader {
     Content read(String path, long offset) {
         List<MetadataRecord> records = new ArrayList<>();
         return read(path, records, batch -> decode(reader, batch, offset, records));
+    }
+
+    /**
+     * Reads the committed state in a snapshot. The one at offset 0 has none: since Kafka 4.4, it has the records that
+     * the first leader is to append (KIP-1170).
+     *
+     * @throws CorruptFileException if the file is corrupt or incomplete
+     */
+    Content readState(String path, SnapshotId id) {
+        return id.endOffset() == 0 ? readControls(path) : read(path, id.endOffset() - 1);
     }
 
     /**

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * Reads the metadata on a disk without a change or a lock, whichever software has written it. Any feature level is
  * accepted. Damage ends the reading early: a node repairs or reports it when it opens the log.
  *
- * <p>The result is the state after the latest snapshot and the log that follows it. {@code bootstrap.checkpoint} counts
- * only if this node may yet append it to an empty log.
+ * <p>The result is the state after the latest snapshot and the log that follows it. The bootstrap records count only if
+ * this node may yet append them to an empty log.
  */
 public final class StoredMetadata {
 
@@ -54,7 +54,7 @@ public final class StoredMetadata {
      * Returns the image of a node's records of these types.
      *
      * @throws MetadataReplayException if the type or version of any record is unknown
-     * @throws CorruptFileException if {@code bootstrap.checkpoint} is corrupt
+     * @throws CorruptFileException if the file with the bootstrap records is corrupt
      */
     public static MetadataImage imageOf(Disk disk, RecordReader reader, NodeConfig node,
             Set<MetadataRecordType> types) {
@@ -95,11 +95,20 @@ public final class StoredMetadata {
             }
         }
         readLog(segments, snapshot.endOffset());
-        String bootstrap = directory + "/" + MetadataBootstrap.FILE;
-        boolean mayFound = node.has(ProcessRole.CONTROLLER)
-                && (snapshot.isPresent() || !node.voters().isEmpty() || MetadataBootstrap.isSoleVoter(node));
-        if (mayFound && image.features().finalized().isEmpty() && disk.exists(bootstrap)) {
-            take(files.read(bootstrap, 0).records());
+        if (node.has(ProcessRole.CONTROLLER) && image.features().finalized().isEmpty()) {
+            readBootstrap(node, snapshot);
+        }
+    }
+
+    private void readBootstrap(NodeConfig node, SnapshotId snapshot) {
+        boolean isVoter = !node.voters().isEmpty() || MetadataBootstrap.isSoleVoter(node);
+        String checkpoint = node.metadataLogDir() + "/" + MetadataBootstrap.FILE;
+        if (disk.exists(checkpoint)) {
+            take(isVoter || snapshot.isPresent() ? files.read(checkpoint, 0).records() : List.of());
+        } else if (snapshot.equals(SnapshotId.BOOTSTRAP)) {
+            SnapshotReader.Content first =
+                    files.read(node.metadataLogDir() + "/" + QuorumOpening.PARTITION + "/" + snapshot.fileName(), 0);
+            take(isVoter || first.hasVoters() ? first.records() : List.of());
         }
     }
 

@@ -103,7 +103,7 @@ final class SurvivingCopy {
         SnapshotId snapshot = files.snapshot();
         if (snapshot.isPresent()) {
             loader.snapshot(snapshot.endOffset(), snapshot.epoch(), -1,
-                    new SnapshotReader(disk, records).read(files.snapshotPath(), snapshot.endOffset()).records());
+                    new SnapshotReader(disk, records).readState(files.snapshotPath(), snapshot).records());
         }
         BatchCursor cursor = new BatchCursor().wrap(new UnsafeBuffer(batchBytes()), 0, sizeBytes);
         while (cursor.next() == BatchCursor.Step.BATCH) {

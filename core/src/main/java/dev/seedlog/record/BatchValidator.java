@@ -205,6 +205,10 @@ public final class BatchValidator {
     }
 
     private void check(RecordBatch batch) {
+        if (requireRecords().bodyBytes() > rules.maxRecordBytes() && batch.compression() != Compression.NONE) {
+            throw new BadBatchException(BatchError.INVALID, "a record has " + requireRecords().bodyBytes()
+                    + " bytes after decompression, and max.decompressed.message.bytes is " + rules.maxRecordBytes());
+        }
         consecutive &= requireRecords().offsetDelta() == requireRecords().index();
         if (requireRecords().timestamp() > largest) {
             largest = requireRecords().timestamp();

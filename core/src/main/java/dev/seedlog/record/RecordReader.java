@@ -41,6 +41,7 @@ public final class RecordReader {
     private long timestamp;
     private int sizeBytes;
     private int keyOffset;
+    private int bodyBytes;
     private int keyLength;
     private int valueOffset;
     private int valueLength;
@@ -239,7 +240,7 @@ public final class RecordReader {
 
     private int beginBody() {
         long recordStart = input.consumed();
-        int bodyBytes = input.readVarint();
+        bodyBytes = input.readVarint();
         if (bodyBytes < 0) {
             throw invalid("a record declares " + bodyBytes + " bytes");
         }
@@ -349,6 +350,11 @@ public final class RecordReader {
     /** The sequence number, or {@link RecordBatch#NO_SEQUENCE}. */
     public int sequence() {
         return baseSequence < 0 ? RecordBatch.NO_SEQUENCE : Sequences.increment(baseSequence, offsetDelta);
+    }
+
+    /** The decompressed size of the record without its length. */
+    int bodyBytes() {
+        return bodyBytes;
     }
 
     /** The decompressed size of the record. */

@@ -97,7 +97,7 @@ final class Uploader {
                     first.sizeBytes());
         }
         return uploaded.endOffset() < localStart ? null : UploadRange.next(uploaded,
-                tier.local.closedSegments(uploaded.endOffset(), tier.local.settledOffset()),
+                tier.local.dueSegments(uploaded.endOffset()),
                 tier.local::endsWithBatch);
     }
 

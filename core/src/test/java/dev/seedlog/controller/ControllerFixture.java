@@ -44,6 +44,7 @@ import org.pcollections.TreePMap;
 /** An active controller on a log in memory, and the requests of brokers and admins to it. */
 final class ControllerFixture {
 
+    static final int NODE_ID = 3000;
     static final String CLUSTER = "test-cluster";
     static final long SESSION_MS = 9_000;
 
@@ -67,7 +68,7 @@ final class ControllerFixture {
 
     private ControllerFixture(MetadataVersion version, TreePMap<String, Short> features,
             boolean deleteTopicEnable, long rebalanceMs) {
-        ControllerSettings settings = new ControllerSettings(CLUSTER, 3, (short) 1, 1, deleteTopicEnable,
+        ControllerSettings settings = new ControllerSettings(CLUSTER, NODE_ID, 3, (short) 1, 1, deleteTopicEnable,
                 SESSION_MS * 1_000_000, new ControllerSettings.Intervals(rebalanceMs * 1_000_000, 0, 0));
         controller = new Controller(settings, new TestSchema(), new SeededRandom(42),
                 BootstrapRecords.checkpoint(version, features), SupportedFeatures.CURRENT,
@@ -107,7 +108,7 @@ final class ControllerFixture {
         return BrokerRegistrationRequest.builder().brokerId(id).clusterId(CLUSTER)
                 .incarnationId(new Uuid(1_000 + id, incarnation)).logDirs(List.of(directory(id)))
                 .features(List.of(BrokerRegistrationRequest.Feature.builder().name(MetadataVersion.FEATURE)
-                        .minSupportedVersion((short) 7).maxSupportedVersion((short) 30).build(),
+                        .minSupportedVersion((short) 7).maxSupportedVersion(MetadataVersion.LATEST.level()).build(),
                         BrokerRegistrationRequest.Feature.builder().name(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS)
                                 .minSupportedVersion((short) 0).maxSupportedVersion((short) 1).build()))
                 .listeners(List.of(BrokerRegistrationRequest.Listener.builder().name("PLAINTEXT").host("h" + id)

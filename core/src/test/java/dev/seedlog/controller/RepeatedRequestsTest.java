@@ -28,6 +28,7 @@ import dev.seedlog.wire.message.AlterPartitionRequest;
 import dev.seedlog.wire.message.ControllerRegistrationRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.UnregisterBrokerRequest;
+import dev.seedlog.wire.message.UnregisterControllerRequest;
 import dev.seedlog.wire.sasl.ScramHash;
 import java.util.Collections;
 import java.util.List;
@@ -140,6 +141,8 @@ class RepeatedRequestsTest {
         twice(BrokerHeartbeatHandler.CALL, cluster.beat(2).wantFence(true).build());
         twice(NodeRegistrationHandler.REGISTER_CALL,
                 ControllerRegistrationRequest.builder().controllerId(9).incarnationId(new Uuid(9, 9)).build());
+        twice(NodeRegistrationHandler.UNREGISTER_CONTROLLER_CALL,
+                UnregisterControllerRequest.builder().controllerId(9).build());
         twice(NodeRegistrationHandler.UNREGISTER_CALL, UnregisterBrokerRequest.builder().brokerId(0).build());
     }
 

@@ -124,7 +124,7 @@ class UpdateFeaturesHandlerTest {
         rejected(update(ELR, -1, SAFE));
         cluster.respond(BrokerRegistrationHandler.CALL, cluster.registration(5, 1).features(List.of(
                 BrokerRegistrationRequest.Feature.builder().name(MetadataVersion.FEATURE)
-                        .minSupportedVersion((short) 7).maxSupportedVersion((short) 30).build()))
+                        .minSupportedVersion((short) 7).maxSupportedVersion(MetadataVersion.LATEST.level()).build()))
                 .build());
         assertTrue(rejected(update(ELR, 1, UPGRADE)).contains("broker 5"));
     }

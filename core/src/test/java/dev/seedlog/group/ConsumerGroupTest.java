@@ -235,7 +235,7 @@ class ConsumerGroupTest {
         assertEquals(ErrorCode.UNSUPPORTED_VERSION, a.commit(0, 3, 8));
         story.failOver();
         assertEquals(ErrorCode.NONE, a.commitInTransaction(0, 2));
-        assertEquals(ErrorCode.ILLEGAL_GENERATION, a.commitInTransaction(1, 2));
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, a.commitInTransaction(1, 2));
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, a.fetchOffsets(2));
         assertEquals(ErrorCode.NONE, a.fetchOffsets(3));
     }

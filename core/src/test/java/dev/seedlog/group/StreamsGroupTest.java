@@ -34,6 +34,7 @@ class StreamsGroupTest {
     private static final int MISSING_INTERNAL_TOPICS = 3;
     private static final int SHUTDOWN_APPLICATION = 4;
     private static final int ASSIGNMENT_DELAYED = 5;
+    private static final int MISSING_CLIENT_TAGS = 6;
 
     private final GroupStory story = new GroupStory();
     private final StreamsThread a = new StreamsThread(story, "a", "one");
@@ -176,7 +177,7 @@ class StreamsGroupTest {
         assertEquals(List.of("0_1"), b.heartbeat().active());
         story.failOver();
         assertEquals(ErrorCode.NONE, a.commitInTransaction(0, 2));
-        assertEquals(ErrorCode.ILLEGAL_GENERATION, a.commitInTransaction(1, 2));
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, a.commitInTransaction(1, 2));
         assertEquals(3, a.heartbeat().epoch());
     }
 
@@ -203,6 +204,58 @@ class StreamsGroupTest {
         story.metadata.set("group.streams.max.standby.replicas", 0);
         stabilize(story, a, b, c);
         assertEquals(List.of(), c.standby());
+    }
+
+    @Test
+    void aResponseHasTheSettingsForTaskOffsets() {
+        story.metadata.set("group.streams.task.offset.interval.ms", 30_000);
+        story.metadata.set("group.streams.acceptable.recovery.lag", 7);
+        assertEquals(30_000, a.heartbeat().response().taskOffsetIntervalMs());
+        assertEquals(7, a.response().acceptableRecoveryLag());
+
+        story.metadata.set("group.streams.min.task.offset.interval.ms", 20_000);
+        story.metadata.setForGroup("streams.task.offset.interval.ms", 16_000);
+        story.metadata.setForGroup("streams.acceptable.recovery.lag", Long.MAX_VALUE);
+        assertEquals(20_000, a.heartbeat().response().taskOffsetIntervalMs());
+        assertEquals(Long.MAX_VALUE, a.response().acceptableRecoveryLag());
+    }
+
+    @Test
+    void aMemberIsToldWhichTagsItLacks() {
+        story.metadata.set("group.streams.rack.aware.assignment.tags", "zone,row");
+        a.with(next -> next.clientTags(
+                List.of(StreamsGroupHeartbeatRequest.KeyValue.builder().key("zone").value("west").build())));
+        assertEquals(List.of(MISSING_CLIENT_TAGS), a.heartbeat().status());
+        int epoch = a.epoch();
+        story.failOver();
+        assertEquals(epoch, a.heartbeat().epoch());
+
+        story.metadata.setForGroup("streams.rack.aware.assignment.tags", "zone");
+        assertEquals(List.of(), a.heartbeat().status());
+        assertEquals(epoch + 1, a.epoch());
+    }
+
+    @Test
+    void aTaskGoesToTheMemberWithItsMostRecentState() {
+        story.metadata.set("group.streams.initial.rebalance.delay.ms", 1);
+        a.with(next -> next.taskOffsets(List.of(state(1, 90), state(0, 10), state(7, 1))));
+        b.with(next -> next.taskOffsets(List.of(state(0, 50), state(1, 20))));
+        stabilize(story, a, b);
+        assertEquals(List.of("0_1"), a.active());
+
+        a.with(next -> next.taskOffsets(null)).heartbeat();
+        assertEquals(10, story.streamsGroup().members().get(0).taskOffsets().get(0).offset());
+        a.with(next -> next.taskEndOffsets(List.of(state(0, 1), state(0, 2))));
+        assertEquals(ErrorCode.INVALID_REQUEST, a.tryHeartbeat());
+
+        a.with(next -> next.taskEndOffsets(null)).leave();
+        a.heartbeat();
+        assertEquals(List.of(), story.streamsGroup().members().get(0).taskOffsets());
+    }
+
+    private static StreamsGroupHeartbeatRequest.TaskOffset state(int partition, long offset) {
+        return StreamsGroupHeartbeatRequest.TaskOffset.builder().subtopologyId("0").partition(partition).offset(offset)
+                .build();
     }
 
     @Test

@@ -70,7 +70,8 @@ final class StreamsThread {
         StreamsGroupHeartbeatRequest heartbeat = request.memberEpoch(epoch).topology(epoch == 0 ? topology : null)
                 .activeTasks(active).standbyTasks(standby).warmupTasks(List.of()).build();
         var reply = story.submit(
-                groups -> groups.of(StreamsGroups.class).heartbeat(heartbeat, new ClientIdentity(id, "/10.0.0.1")));
+                groups -> groups.of(StreamsGroups.class).heartbeat(heartbeat, (short) 1,
+                        new ClientIdentity(id, "/10.0.0.1")));
         story.settle();
         return reply;
     }

@@ -37,7 +37,7 @@ class BootstrapRecordsTest {
 
     @Test
     void withoutTheFileOnlyTheMetadataVersionIsWritten() {
-        assertEquals(List.of("metadata.version=30"), features(BootstrapRecords.withoutCheckpoint()));
+        assertEquals(List.of("metadata.version=33"), features(BootstrapRecords.withoutCheckpoint()));
     }
 
     @Test

@@ -28,6 +28,7 @@ import dev.seedlog.wire.metadata.RemoveUserScramCredentialRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import dev.seedlog.wire.metadata.UnfenceBrokerRecord;
 import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
+import dev.seedlog.wire.metadata.UnregisterControllerRecord;
 import dev.seedlog.wire.metadata.UserScramCredentialRecord;
 import dev.seedlog.wire.metadata.ZkMigrationStateRecord;
 import java.util.ArrayList;
@@ -79,6 +80,9 @@ final class RandomHistory {
     private MetadataRecord node() {
         int id = random.nextInt(NODES);
         BrokerImage broker = image.cluster().broker(id);
+        if (image.cluster().controllers().containsKey(id) && random.nextInt(4) == 0) {
+            return MetadataRecord.of(UnregisterControllerRecord.builder().controllerId(id).build());
+        }
         if (broker == null || random.nextInt(3) == 0) {
             return random.nextInt(4) == 0 ? MetadataRecord.of(RegisterControllerRecord.builder().controllerId(id)
                     .incarnationId(uuid()).build()) : MetadataRecord.of(registration(id), 4);
@@ -100,7 +104,7 @@ final class RandomHistory {
         return RegisterBrokerRecord.builder().brokerId(id).brokerEpoch(offset).incarnationId(uuid())
                 .endPoints(List.of(BrokerEndpoint.builder().name("PLAINTEXT").host("h" + id).port(9092).build()))
                 .features(List.of(BrokerFeature.builder().name(MetadataVersion.FEATURE)
-                        .minSupportedVersion((short) 7).maxSupportedVersion((short) 30).build()))
+                        .minSupportedVersion((short) 7).maxSupportedVersion(MetadataVersion.LATEST.level()).build()))
                 .rack(random.nextInt(2) == 0 ? null : "r" + random.nextInt(2)).fenced(random.nextInt(2) == 0)
                 .logDirs(List.of(uuid(), uuid())).cordonedLogDirs(random.nextInt(2) == 0 ? List.of() : List.of(uuid()))
                 .build();

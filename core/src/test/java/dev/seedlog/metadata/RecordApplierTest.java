@@ -111,9 +111,9 @@ class RecordApplierTest {
     @Test
     void aMetadataVersionAboveOursIsRejectedAtOnce() {
         UnsupportedFeatureException rejected = assertThrows(UnsupportedFeatureException.class,
-                () -> applier.apply(image, ImageSnapshot.feature(MetadataVersion.FEATURE, (short) 31), 4));
+                () -> applier.apply(image, ImageSnapshot.feature(MetadataVersion.FEATURE, (short) 34), 4));
 
-        assertTrue(rejected.getMessage().contains("metadata.version=31 (supported here: 7 to 30)"),
+        assertTrue(rejected.getMessage().contains("metadata.version=34 (supported here: 7 to 33)"),
                 rejected.getMessage());
         assertTrue(rejected.getMessage().contains("offset 4"), rejected.getMessage());
     }

@@ -22,7 +22,7 @@ class BatchValidatorTest {
     private static ValidationRules rules(boolean keysRequired, TimestampType type, long beforeMs, long afterMs,
             CompressionPolicy policy) {
         return new ValidationRules(keysRequired, RULES.maxBatchBytes(), type, beforeMs, afterMs, policy,
-                RULES.maxDecompressedBytes());
+                RULES.maxDecompressedBytes(), RULES.maxRecordBytes());
     }
 
     private static BatchValidation validateChanged(Consumer<MutableDirectBuffer> change) {
@@ -88,7 +88,7 @@ class BatchValidatorTest {
     void aBatchAboveTheTopicsLimitIsTooLarge() {
         byte[] bytes = TestBatches.batch(Compression.NONE, 3);
         ValidationRules tight = new ValidationRules(false, bytes.length - 1, TimestampType.CREATE_TIME, Long.MAX_VALUE,
-                1, CompressionPolicy.PRODUCER, 1_000_000);
+                1, CompressionPolicy.PRODUCER, 1_000_000, Integer.MAX_VALUE);
         assertEquals(ErrorCode.MESSAGE_TOO_LARGE, TestBatches.validate(bytes, tight).error().errorCode());
     }
 

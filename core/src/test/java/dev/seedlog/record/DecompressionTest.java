@@ -94,7 +94,7 @@ class DecompressionTest {
         builder.append(TestBatches.NOW, null, BufferSlice.of(new byte[64 * MEBIBYTE]));
         byte[] bytes = builder.build().toByteArray();
         ValidationRules rules = new ValidationRules(false, bytes.length, TimestampType.CREATE_TIME, Long.MAX_VALUE, 0,
-                CompressionPolicy.PRODUCER, MEBIBYTE);
+                CompressionPolicy.PRODUCER, MEBIBYTE, Integer.MAX_VALUE);
         validateMeasured(bytes, rules);
         long allocated = validateMeasured(bytes, rules);
         assertTrue(allocated < 2 * MEBIBYTE, "allocated " + allocated);

@@ -183,6 +183,10 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SASL_LOGIN_RETRY_BACKOFF_MS = key("sasl.login.retry.backoff.ms");
     public static final ConfigKey SASL_MECHANISM_CONTROLLER_PROTOCOL = key("sasl.mechanism.controller.protocol");
     public static final ConfigKey SASL_MECHANISM_INTER_BROKER_PROTOCOL = key("sasl.mechanism.inter.broker.protocol");
+    public static final ConfigKey SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE =
+            key("sasl.oauthbearer.allow.unverified.audience");
+    public static final ConfigKey SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER =
+            key("sasl.oauthbearer.allow.unverified.issuer");
     public static final ConfigKey SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS = key("sasl.oauthbearer.clock.skew.seconds");
     public static final ConfigKey SASL_OAUTHBEARER_EXPECTED_AUDIENCE = key("sasl.oauthbearer.expected.audience");
     public static final ConfigKey SASL_OAUTHBEARER_EXPECTED_ISSUER = key("sasl.oauthbearer.expected.issuer");

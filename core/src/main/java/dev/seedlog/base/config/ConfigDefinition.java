@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All configuration keys of a scope: those of Kafka 4.3.1 and Seedlog's own. The resource {@code keys.tsv} has a line
+ * All configuration keys of a scope: those of Kafka 4.4.0 and Seedlog's own. The resource {@code keys.tsv} has a line
  * for each.
  */
 public final class ConfigDefinition {

@@ -3,7 +3,7 @@ package dev.seedlog.base.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that a group can set for itself.
+ * A setting that a group can set for itself.
  *
  * @param ofBroker the default
  * @param min the broker's lower limit, if it has one

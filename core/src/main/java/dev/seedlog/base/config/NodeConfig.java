@@ -117,6 +117,9 @@ public final class NodeConfig {
                     .ifPresent(why -> warnings.add(entry.name() + " (" + entry.source() + ") has no effect: " + why));
         }
         warnings.addAll(ConfigLimits.warnings(config));
+        warnings.addAll(sasl().warnings());
+        config.entry(BrokerConfigKeys.BROKER_ID).ifPresent(entry -> warnings.add(entry.name() + " (" + entry.source()
+                + ") is deprecated; write " + BrokerConfigKeys.NODE_ID));
         TieredStorageSettings.warning(config).ifPresent(warnings::add);
         if (config.getRequiredString(BrokerConfigKeys.AUTHORIZER_CLASS_NAME).isEmpty()) {
             for (ConfigKey key : List.of(BrokerConfigKeys.SUPER_USERS,

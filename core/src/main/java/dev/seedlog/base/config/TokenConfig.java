@@ -1,5 +1,6 @@
 package dev.seedlog.base.config;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param retryBackoffMaxMs {@code sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms}
  * @param issuer {@code sasl.oauthbearer.expected.issuer}; null for any
  * @param audience {@code sasl.oauthbearer.expected.audience}: one of these; if empty, tokens must have none
+ * @param allowsAnyAudience {@code sasl.oauthbearer.allow.unverified.audience}: an empty list accepts any audience
+ * @param allowsAnyIssuer {@code sasl.oauthbearer.allow.unverified.issuer}: a missing issuer is intended
  * @param clockSkewSeconds {@code sasl.oauthbearer.clock.skew.seconds}
  * @param userClaim {@code sasl.oauthbearer.sub.claim.name}: the claim with the user's name
  */
 public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackoffMs, long retryBackoffMaxMs,
-        @Nullable String issuer, List<String> audience, int clockSkewSeconds, String userClaim) {
+        @Nullable String issuer, List<String> audience, boolean allowsAnyAudience, boolean allowsAnyIssuer,
+        int clockSkewSeconds, String userClaim) {
 
     /** Copies the audience. */
     public TokenConfig {
@@ -43,7 +47,25 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS),
                 config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER),
                 config.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
+                config.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE),
+                config.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER),
                 config.getInt(BrokerConfigKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
                 config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
+    }
+
+    /** Kafka 4.4 does not start in these cases. Earlier releases do, so a node only warns. */
+    List<String> warnings(String listener) {
+        List<String> warnings = new ArrayList<>();
+        if (issuer == null && !allowsAnyIssuer) {
+            warnings.add("listener " + listener + " accepts tokens of any issuer; set "
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER + ", or "
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER + "=true");
+        }
+        if (audience.isEmpty() && !allowsAnyAudience) {
+            warnings.add("listener " + listener + " only accepts tokens without an audience; set "
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE + ", or "
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE + "=true");
+        }
+        return warnings;
     }
 }

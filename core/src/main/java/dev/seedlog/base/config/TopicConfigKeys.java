@@ -20,6 +20,7 @@ public final class TopicConfigKeys {
     public static final ConfigKey LOCAL_RETENTION_BYTES = key("local.retention.bytes");
     public static final ConfigKey LOCAL_RETENTION_MS = key("local.retention.ms");
     public static final ConfigKey MAX_COMPACTION_LAG_MS = key("max.compaction.lag.ms");
+    public static final ConfigKey MAX_DECOMPRESSED_MESSAGE_BYTES = key("max.decompressed.message.bytes");
     public static final ConfigKey MAX_MESSAGE_BYTES = key("max.message.bytes");
     public static final ConfigKey MESSAGE_TIMESTAMP_AFTER_MAX_MS = key("message.timestamp.after.max.ms");
     public static final ConfigKey MESSAGE_TIMESTAMP_BEFORE_MAX_MS = key("message.timestamp.before.max.ms");
@@ -28,6 +29,8 @@ public final class TopicConfigKeys {
     public static final ConfigKey MIN_COMPACTION_LAG_MS = key("min.compaction.lag.ms");
     public static final ConfigKey MIN_INSYNC_REPLICAS = key("min.insync.replicas");
     public static final ConfigKey PREALLOCATE = key("preallocate");
+    public static final ConfigKey REMOTE_COPY_LAG_BYTES = key("remote.copy.lag.bytes");
+    public static final ConfigKey REMOTE_COPY_LAG_MS = key("remote.copy.lag.ms");
     public static final ConfigKey REMOTE_LOG_COPY_DISABLE = key("remote.log.copy.disable");
     public static final ConfigKey REMOTE_LOG_DELETE_ON_DISABLE = key("remote.log.delete.on.disable");
     public static final ConfigKey REMOTE_STORAGE_ENABLE = key("remote.storage.enable");

@@ -72,7 +72,7 @@ final class TransactionRequests {
                 .transactionalId(settings.transactionalId()).groupId(group.groupId())
                 .producerId(session.producerId()).producerEpoch(session.epoch()).topics(topics);
         if (version >= FIRST_OFFSET_COMMIT_WITH_MEMBER) {
-            request.generationId(group.generation().id()).memberId(group.generation().memberId())
+            request.generationIdOrMemberEpoch(group.generation().id()).memberId(group.generation().memberId())
                     .groupInstanceId(group.instanceId());
         }
         return request.build();

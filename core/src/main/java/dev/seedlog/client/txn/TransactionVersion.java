@@ -15,6 +15,7 @@ enum TransactionVersion {
     private static final String FEATURE = "transaction.version";
     private static final short FIRST_V2_PRODUCE = 12;
     private static final short FIRST_V2_TXN_OFFSET_COMMIT = 5;
+    private static final short LAST_OFFSET_COMMIT_BY_NAME = 5;
     private static final short FIRST_V2_END_TXN = 5;
     private static final short FIRST_BROKERS_ADD_PARTITIONS = 4;
 
@@ -32,7 +33,8 @@ enum TransactionVersion {
         return (short) switch (api) {
             case ADD_PARTITIONS_TO_TXN -> Math.min(FIRST_BROKERS_ADD_PARTITIONS - 1, best);
             case PRODUCE -> below(FIRST_V2_PRODUCE, best);
-            case TXN_OFFSET_COMMIT -> below(FIRST_V2_TXN_OFFSET_COMMIT, best);
+            // A producer has no metadata of the consumer's topics, so it cannot send their ids.
+            case TXN_OFFSET_COMMIT -> below(FIRST_V2_TXN_OFFSET_COMMIT, Math.min(LAST_OFFSET_COMMIT_BY_NAME, best));
             case END_TXN -> below(FIRST_V2_END_TXN, best);
             default -> best;
         };

@@ -60,7 +60,7 @@ final class CommitPermission {
         ClassicGroup group = (ClassicGroup) groups.find(request.groupId());
         if (group == null) {
             if (generation > NO_GENERATION) {
-                throw new RejectedException(ErrorCode.ILLEGAL_GENERATION, null);
+                throw new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND, null);
             }
             return;
         }

@@ -154,7 +154,7 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
         raiseEpoch(reason);
         if (group.isEmpty()) {
             // The retention of the group's offsets starts now (KIP-211).
-            setTargetEpoch(group.targetEpoch().epoch(), "none");
+            setTargetEpoch(group.epoch(), "none");
         }
     }
 

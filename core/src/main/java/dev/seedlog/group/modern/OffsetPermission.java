@@ -23,18 +23,16 @@ final class OffsetPermission {
         if (version < FIRST_VERSION_WITH_MEMBER_EPOCH && !member.metadata().isClassic()) {
             throw new RejectedException(ErrorCode.UNSUPPORTED_VERSION, null);
         }
-        requireEpoch(group, member, request, staleError(member));
+        requireEpoch(group, member, request);
     }
 
-    /**
-     * Like {@link #requireCommit}, for a transaction. Producers know only ILLEGAL_GENERATION, and may name no member.
-     */
+    /** Like {@link #requireCommit}, for a transaction. Its producer may name no member. */
     static <K extends Comparable<K>> void requireTransactionalCommit(ModernGroup<K, ?> group,
             OffsetCommitRequest request) {
         boolean isAnonymous = request.generationIdOrMemberEpoch() < 0
                 && (group.isEmpty() || request.memberId().isEmpty() && request.groupInstanceId() == null);
         if (!isAnonymous) {
-            requireEpoch(group, group.requireMember(request.memberId(), null), request, ErrorCode.ILLEGAL_GENERATION);
+            requireEpoch(group, group.requireMember(request.memberId(), null), request);
         }
     }
 
@@ -50,13 +48,13 @@ final class OffsetPermission {
     }
 
     private static <K extends Comparable<K>> void requireEpoch(ModernGroup<K, ?> group, ModernMember<K, ?> member,
-            OffsetCommitRequest request, ErrorCode error) {
+            OffsetCommitRequest request) {
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {
             K key = group.assignmentKey(topic);
             for (OffsetCommitRequest.OffsetCommitRequestPartition partition : topic.partitions()) {
                 if (!member.current().acceptsCommit(request.generationIdOrMemberEpoch(), key,
                         partition.partitionIndex())) {
-                    throw new RejectedException(error, null);
+                    throw new RejectedException(staleError(member), null);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.seedlog.group.streams;
 
 import dev.seedlog.group.modern.Assignment;
+import dev.seedlog.wire.message.StreamsGroupDescribeResponse.TaskOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,8 +25,8 @@ final class StickyAssignor {
     record Subtopology(String id, int tasks, boolean isStateful) {
     }
 
-    /** A member with its last target, which may have tasks that no longer exist. */
-    record Member(String processId, Assignment<TaskKey> target) {
+    /** A member with its last target and the state that it has reported. Both may have tasks that no longer exist. */
+    record Member(String processId, Assignment<TaskKey> target, List<TaskOffset> offsets) {
     }
 
     private final List<Task> tasks = new ArrayList<>();
@@ -39,7 +40,7 @@ final class StickyAssignor {
     private static final class Task {
         private final Subtopology subtopology;
         private final int partition;
-        /** The members that had it, the one with the active task first. */
+        /** The members that had it, the one with the active task first. Those that only have its state come last. */
         private final List<Slot> previous = new ArrayList<>(1);
         private final List<Process> holders = new ArrayList<>(1);
         private boolean wasActive;
@@ -92,6 +93,7 @@ final class StickyAssignor {
             slots.add(slot);
             remember(slot, member.target, byId);
         }
+        rememberState(members, byId);
         quota = tasks.size() / members.size();
         extras = tasks.size() % members.size();
     }
@@ -117,6 +119,24 @@ final class StickyAssignor {
                 boolean isActive = target.topic(i).role() == TaskKey.Role.ACTIVE;
                 task.previous.add(isActive ? 0 : task.previous.size(), slot);
                 task.wasActive |= isActive;
+            }
+        }
+    }
+
+    /** A process keeps the state of its former tasks, also across a restart. The most recent state comes first. */
+    private void rememberState(List<Member> members, Map<String, List<Task>> byId) {
+        List<Map.Entry<TaskOffset, Slot>> reports = new ArrayList<>();
+        for (int i = 0; i < members.size(); i++) {
+            for (TaskOffset state : members.get(i).offsets) {
+                reports.add(Map.entry(state, slots.get(i)));
+            }
+        }
+        reports.sort(Map.Entry.comparingByKey(Comparator.comparingLong(TaskOffset::offset).reversed()));
+        for (Map.Entry<TaskOffset, Slot> report : reports) {
+            List<Task> ofSubtopology = byId.getOrDefault(report.getKey().subtopologyId(), List.of());
+            int partition = report.getKey().partition();
+            if (partition >= 0 && partition < ofSubtopology.size()) {
+                ofSubtopology.get(partition).previous.add(report.getValue());
             }
         }
     }

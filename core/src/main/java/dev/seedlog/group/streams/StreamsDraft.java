@@ -109,16 +109,21 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
         ConfiguredTopology configured = group.configure(context.env().topics());
         int validated = configured.isReady() ? configured.topology().epoch() : StreamsGroup.NONE;
         int standbys = config.standbyReplicas(group.id());
+        String tags = String.join(",", config.requiredTags(group.id()));
         checkMetadata();
         if (validated != group.validatedTopologyEpoch()) {
             raiseEpoch(configured.isReady() ? "its topics are ready" : "its topics are not ready");
         } else if (standbys != group.standbyReplicas() && group.standbyReplicas() != StreamsGroup.NONE) {
             raiseEpoch("streams.num.standby.replicas is " + standbys);
+        } else if (!tags.equals(group.requiredTags())) {
+            raiseEpoch("streams.rack.aware.assignment.tags changed");
         }
-        group.setAssignmentInput(validated, standbys);
+        group.setAssignmentInput(validated, standbys, tags);
         if (!group.isDelayed(decision().at().nowNanos()) && isTargetDue()) {
             List<StickyAssignor.Member> members = group.members().stream()
-                    .map(member -> new StickyAssignor.Member(member.metadata().processId(), member.target())).toList();
+                    .map(member -> new StickyAssignor.Member(member.metadata().processId(), member.target(),
+                            group.taskOffsets(member.id()).offsets()))
+                    .toList();
             setTarget(StickyAssignor.assign(configured.tasks(), members, standbys), StickyAssignor.NAME);
         }
         return configured;

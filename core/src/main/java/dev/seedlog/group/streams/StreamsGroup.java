@@ -17,6 +17,7 @@ import dev.seedlog.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /** A group of Kafka Streams: its topology, and the tasks of its members. */
 final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
@@ -33,6 +34,8 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     private @Nullable Topology topology;
     private int validatedTopologyEpoch = NONE;
     private int standbyReplicas = NONE;
+    private String requiredTags = "";
+    private DescriptionEpochs descriptionEpochs = new DescriptionEpochs(NONE, NONE);
     private OwnerCounts<ProcessKey> ownersInProcess = OwnerCounts.empty();
     private int endpointsHash;
     private int runningMembers;
@@ -43,6 +46,15 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     private long delayEndNanos = Long.MIN_VALUE;
     private long nextCreationNanos = Long.MIN_VALUE;
     private @Nullable String shutdownRequester;
+    private TreePMap<String, TaskOffsets> taskOffsets = TreePMap.empty();
+    private long taskOffsetsBytes;
+
+    /**
+     * The topology epochs whose descriptions a plugin of Kafka has stored and rejected (KIP-1331). They are only kept,
+     * so that Kafka can delete the description after a move back.
+     */
+    record DescriptionEpochs(int stored, int failed) {
+    }
 
     /** The tasks of one subtopology in one process, in any role. */
     private record ProcessKey(String processId, String subtopology) implements Comparable<ProcessKey> {
@@ -63,6 +75,10 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
         topology = other.topology;
         validatedTopologyEpoch = other.validatedTopologyEpoch;
         standbyReplicas = other.standbyReplicas;
+        requiredTags = other.requiredTags;
+        descriptionEpochs = other.descriptionEpochs;
+        taskOffsets = other.taskOffsets;
+        taskOffsetsBytes = other.taskOffsetsBytes;
         ownersInProcess = other.ownersInProcess;
         endpointsHash = other.endpointsHash;
         runningMembers = other.runningMembers;
@@ -107,7 +123,30 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
         return standbyReplicas;
     }
 
-    void setAssignmentInput(int newValidatedTopologyEpoch, int newStandbyReplicas) {
+    /** The setting {@code streams.rack.aware.assignment.tags} at the group epoch, separated by commas. */
+    String requiredTags() {
+        return requiredTags;
+    }
+
+    DescriptionEpochs descriptionEpochs() {
+        return descriptionEpochs;
+    }
+
+    void setDescriptionEpochs(DescriptionEpochs value) {
+        descriptionEpochs = value;
+    }
+
+    TaskOffsets taskOffsets(String memberId) {
+        return taskOffsets.getOrDefault(memberId, TaskOffsets.NONE);
+    }
+
+    void setTaskOffsets(String memberId, TaskOffsets value) {
+        taskOffsetsBytes += value.sizeBytes() - taskOffsets(memberId).sizeBytes();
+        taskOffsets = value.equals(TaskOffsets.NONE) ? taskOffsets.minus(memberId) : taskOffsets.plus(memberId, value);
+    }
+
+    void setAssignmentInput(int newValidatedTopologyEpoch, int newStandbyReplicas, String newRequiredTags) {
+        requiredTags = newRequiredTags;
         validatedTopologyEpoch = newValidatedTopologyEpoch;
         standbyReplicas = newStandbyReplicas;
     }
@@ -191,6 +230,9 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
             ownersInProcess = ownersInProcess.replace(inProcess(before), inProcess(after));
             endpointsHash += endpointHash(after) - endpointHash(before);
         }
+        if (before != null && after == null) {
+            setTaskOffsets(before.id(), TaskOffsets.NONE);
+        }
         runningMembers += (isRunning(after) ? 1 : 0) - (isRunning(before) ? 1 : 0);
         shutdownRequester = runningMembers == 0 ? null : shutdownRequester;
     }
@@ -236,7 +278,11 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
 
     @Override
     public long sizeBytes() {
-        return super.sizeBytes() + (topology == null ? 0 : topology.sizeBytes())
+        // The offsets of all stateful tasks count from the start, so that a full budget rejects no usual report.
+        long expectedOffsetsBytes = configured == null ? 0
+                : TaskOffsets.USUAL_TASK_BYTES * configured.statefulTasks() * (1L + Math.max(0, standbyReplicas));
+        return super.sizeBytes() + Math.max(taskOffsetsBytes, expectedOffsetsBytes)
+                + (topology == null ? 0 : topology.sizeBytes())
                 + StateBudget.sizeBytes(shutdownRequester);
     }
 

@@ -3,6 +3,7 @@ package dev.seedlog.group.streams;
 import dev.seedlog.base.config.GroupConfigKey;
 import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.modern.ModernGroupConfig;
+import java.util.List;
 
 /**
  * The settings of streams groups. A group can override these defaults under their names without "group.":
@@ -14,6 +15,9 @@ import dev.seedlog.group.modern.ModernGroupConfig;
  * <li>{@code group.streams.assignment.interval.ms}, from {@code group.streams.min.assignment.interval.ms} to
  *     {@code group.streams.max.assignment.interval.ms};
  * <li>{@code group.streams.num.standby.replicas}, up to {@code group.streams.max.standby.replicas};
+ * <li>{@code group.streams.task.offset.interval.ms}, from {@code group.streams.min.task.offset.interval.ms};
+ * <li>{@code group.streams.acceptable.recovery.lag};
+ * <li>{@code group.streams.rack.aware.assignment.tags};
  * <li>{@code group.streams.initial.rebalance.delay.ms}.
  * </ul>
  * {@code group.streams.max.size} is the same for all groups.
@@ -22,6 +26,9 @@ final class StreamsGroupConfig extends ModernGroupConfig {
 
     private static final GroupConfigKey STANDBY_REPLICAS = GroupConfigKey.of("streams.num.standby.replicas");
     private static final GroupConfigKey INITIAL_DELAY_MS = GroupConfigKey.of("streams.initial.rebalance.delay.ms");
+    private static final GroupConfigKey TASK_OFFSET_INTERVAL_MS = GroupConfigKey.of("streams.task.offset.interval.ms");
+    private static final GroupConfigKey RECOVERY_LAG = GroupConfigKey.of("streams.acceptable.recovery.lag");
+    private static final GroupConfigKey REQUIRED_TAGS = GroupConfigKey.of("streams.rack.aware.assignment.tags");
 
     StreamsGroupConfig(DynamicGroupConfig settings) {
         super(settings, StreamsGroup.TYPE_NAME);
@@ -33,5 +40,18 @@ final class StreamsGroupConfig extends ModernGroupConfig {
 
     int initialDelayMs(String groupId) {
         return settings().of(groupId, INITIAL_DELAY_MS);
+    }
+
+    int taskOffsetIntervalMs(String groupId) {
+        return settings().of(groupId, TASK_OFFSET_INTERVAL_MS);
+    }
+
+    long acceptableRecoveryLag(String groupId) {
+        return (Long) settings().valueOf(groupId, RECOVERY_LAG);
+    }
+
+    /** The keys of the client tags that each member should have. */
+    List<String> requiredTags(String groupId) {
+        return ((List<?>) settings().valueOf(groupId, REQUIRED_TAGS)).stream().map(String::valueOf).toList();
     }
 }

@@ -22,7 +22,9 @@ final class StreamsGroupDescriber {
                         .epoch(topology.epoch()).subtopologies(topology.subtopologies().values().stream()
                                 .map(subtopology -> describe(subtopology, topics)).toList())
                         .build())
-                .members(group.members().stream().map(StreamsGroupDescriber::describe).toList()).build();
+                .members(group.members().stream().map(member -> describe(member, group.taskOffsets(member.id())))
+                        .toList())
+                .assignorName(StickyAssignor.NAME).build();
     }
 
     private static StreamsGroupDescribeResponse.Subtopology describe(StreamsGroupTopologyValue.Subtopology subtopology,
@@ -45,12 +47,13 @@ final class StreamsGroupDescriber {
         }).toList();
     }
 
-    private static StreamsGroupDescribeResponse.Member describe(ModernMember<TaskKey, StreamsMetadata> member) {
+    private static StreamsGroupDescribeResponse.Member describe(ModernMember<TaskKey, StreamsMetadata> member,
+            TaskOffsets reported) {
         StreamsMetadata metadata = member.metadata();
         return StreamsGroupDescribeResponse.Member.builder().memberId(member.id()).memberEpoch(member.current().epoch())
                 .instanceId(metadata.instanceId()).rackId(metadata.rack()).clientId(metadata.client().id())
                 .clientHost(metadata.client().host()).topologyEpoch(metadata.topologyEpoch())
-                .processId(metadata.processId())
+                .processId(metadata.processId()).taskOffsets(reported.offsets()).taskEndOffsets(reported.endOffsets())
                 .userEndpoint(metadata.endpoint() == null ? null : StreamsGroupDescribeResponse.Endpoint.builder()
                         .host(metadata.endpoint().host()).port(metadata.endpoint().port()).build())
                 .clientTags(metadata.tags().stream().map(tag -> keyValue(tag.key(), tag.value())).toList())

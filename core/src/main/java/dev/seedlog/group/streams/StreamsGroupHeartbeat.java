@@ -13,13 +13,17 @@ import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Decides on StreamsGroupHeartbeat requests. One request updates its member, applies the topology to the topics,
  * computes the group's target if that is due, and moves the member one step towards its target.
  */
 final class StreamsGroupHeartbeat {
+
+    private static final short FIRST_VERSION_WITH_MISSING_TAGS = 1;
 
     private final GroupContext context;
     private final StreamsGroupConfig config;
@@ -29,8 +33,8 @@ final class StreamsGroupHeartbeat {
         this.config = config;
     }
 
-    Decision<GroupRecord, StreamsHeartbeatResult> decide(StreamsGroupHeartbeatRequest request, ClientIdentity client,
-            DecisionPoint at) {
+    Decision<GroupRecord, StreamsHeartbeatResult> decide(StreamsGroupHeartbeatRequest request, short version,
+            ClientIdentity client, DecisionPoint at) {
         StreamsRequests.validate(request);
         DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
         if (request.memberEpoch() < CurrentAssignment.JOIN_EPOCH) {
@@ -52,6 +56,9 @@ final class StreamsGroupHeartbeat {
         HeartbeatRules.requireUnfenced(current, request.memberEpoch(), claimed);
         draft.update(before, memberId,
                 StreamsRequests.merge(before == null ? StreamsMetadata.NONE : before.metadata(), request, client));
+        if (request.taskOffsets() != null || request.taskEndOffsets() != null) {
+            draft.group().setTaskOffsets(memberId, draft.group().taskOffsets(memberId).merge(request));
+        }
         ConfiguredTopology configured = draft.refreshTarget();
         ModernMember<TaskKey, StreamsMetadata> member = draft.reconcile(memberId, request.memberEpoch(), claimed);
         if (request.shutdownApplication()) {
@@ -63,7 +70,11 @@ final class StreamsGroupHeartbeat {
                 && draft.group().tryBeginCreation(at.nowNanos());
         draft.renewSession(member);
         draft.finish();
-        var response = response(request, draft.group(), member).status(status(draft.group(), member, configured, at));
+        List<StreamsGroupHeartbeatResponse.Status> status = status(draft.group(), member, configured, at);
+        if (version >= FIRST_VERSION_WITH_MISSING_TAGS) {
+            addMissingTags(request.groupId(), member.metadata(), status);
+        }
+        var response = response(request, draft.group(), member).status(status);
         // A client lists its tasks again after an error. If they differ from its assignment, it has missed a response.
         Assignment<TaskKey> assigned = member.current().assigned();
         if (request.memberEpoch() == CurrentAssignment.JOIN_EPOCH || !assigned.equals(current.assigned())
@@ -91,6 +102,8 @@ final class StreamsGroupHeartbeat {
             ModernMember<TaskKey, StreamsMetadata> member) {
         return StreamsGroupHeartbeatResponse.builder().memberId(member.id()).memberEpoch(member.current().epoch())
                 .heartbeatIntervalMs(config.heartbeatIntervalMs(group.id()))
+                .taskOffsetIntervalMs(config.taskOffsetIntervalMs(group.id()))
+                .acceptableRecoveryLag(config.acceptableRecoveryLag(group.id()))
                 .endpointInformationEpoch(group.endpointsEpoch())
                 .partitionsByUserEndpoint(request.endpointInformationEpoch() == group.endpointsEpoch() ? null
                         : Endpoints.of(group, context.env().topics().topics()));
@@ -116,6 +129,16 @@ final class StreamsGroupHeartbeat {
                     + " has failed, and has asked the whole application to shut down."));
         }
         return status;
+    }
+
+    private void addMissingTags(String groupId, StreamsMetadata member,
+            List<StreamsGroupHeartbeatResponse.Status> status) {
+        Set<String> missing = new LinkedHashSet<>(config.requiredTags(groupId));
+        member.tags().forEach(tag -> missing.remove(tag.key()));
+        if (!missing.isEmpty()) {
+            status.add(StreamsStatus.MISSING_CLIENT_TAGS.with("The member lacks the client tags " + missing
+                    + ". Set client.tag.KEY for each in the application."));
+        }
     }
 
     private static List<StreamsGroupHeartbeatResponse.TaskIds> tasks(Assignment<TaskKey> tasks, TaskKey.Role role) {

@@ -39,9 +39,9 @@ public final class StreamsGroups extends ModernGroups {
     }
 
     /** StreamsGroupHeartbeat. The names in its topology are valid, and the client may describe those topics. */
-    public Command<GroupRecord, StreamsHeartbeatResult> heartbeat(StreamsGroupHeartbeatRequest request,
+    public Command<GroupRecord, StreamsHeartbeatResult> heartbeat(StreamsGroupHeartbeatRequest request, short version,
             ClientIdentity client) {
-        return at -> heartbeat.decide(request, client, at);
+        return at -> heartbeat.decide(request, version, client, at);
     }
 
     /** StreamsGroupDescribe for a group. */

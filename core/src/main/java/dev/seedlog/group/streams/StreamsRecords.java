@@ -24,19 +24,27 @@ import org.jspecify.annotations.Nullable;
 /** Writes the records of a streams group, in Kafka's formats. {@link StreamsReplay} reads them. */
 record StreamsRecords(StreamsGroup group) implements ModernRecords<TaskKey, StreamsMetadata> {
 
-    /** The key of the only setting that a record of the group epoch has. */
+    /** The keys of the settings in a record of the group epoch. */
     static final String STANDBY_REPLICAS = "num.standby.replicas";
+    static final String REQUIRED_TAGS = "rack.aware.assignment.tags";
     /** The code of the first {@link MemberState}. */
     static final int FIRST_STATE = 1;
 
     @Override
     public GroupRecord epoch() {
+        var standbys = setting(STANDBY_REPLICAS, String.valueOf(group.standbyReplicas()));
         return new GroupRecord(CoordinatorRecordType.STREAMS_GROUP_METADATA, groupKey(),
                 StreamsGroupMetadataValue.builder().epoch(group.epoch()).metadataHash(group.metadataHash())
                         .validatedTopologyEpoch(group.validatedTopologyEpoch())
-                        .lastAssignmentConfigs(List.of(StreamsGroupMetadataValue.LastAssignmentConfig.builder()
-                                .key(STANDBY_REPLICAS).value(String.valueOf(group.standbyReplicas())).build()))
+                        .storedDescriptionTopologyEpoch(group.descriptionEpochs().stored())
+                        .failedDescriptionTopologyEpoch(group.descriptionEpochs().failed())
+                        .lastAssignmentConfigs(group.requiredTags().isEmpty() ? List.of(standbys)
+                                : List.of(standbys, setting(REQUIRED_TAGS, group.requiredTags())))
                         .build());
+    }
+
+    private static StreamsGroupMetadataValue.LastAssignmentConfig setting(String key, String value) {
+        return StreamsGroupMetadataValue.LastAssignmentConfig.builder().key(key).value(value).build();
     }
 
     private StreamsGroupMetadataKey groupKey() {

@@ -47,7 +47,10 @@ final class StreamsReplay extends ModernReplay<TaskKey, StreamsMetadata, Streams
             if (any instanceof StreamsGroupMetadataValue value) {
                 change(key.groupId(), false, group -> {
                     group.setEpoch(value.epoch(), value.metadataHash());
-                    group.setAssignmentInput(value.validatedTopologyEpoch(), standbyReplicas(value));
+                    group.setAssignmentInput(value.validatedTopologyEpoch(), standbyReplicas(value),
+                            setting(value, StreamsRecords.REQUIRED_TAGS));
+                    group.setDescriptionEpochs(new StreamsGroup.DescriptionEpochs(
+                            value.storedDescriptionTopologyEpoch(), value.failedDescriptionTopologyEpoch()));
                 });
             } else {
                 delete(key.groupId());
@@ -72,10 +75,15 @@ final class StreamsReplay extends ModernReplay<TaskKey, StreamsMetadata, Streams
     }
 
     private static int standbyReplicas(StreamsGroupMetadataValue value) {
+        String text = setting(value, StreamsRecords.STANDBY_REPLICAS);
+        return text.matches("\\d{1,9}") ? Integer.parseInt(text) : StreamsGroup.NONE;
+    }
+
+    /** A setting at the group epoch; empty if the record lacks it. */
+    private static String setting(StreamsGroupMetadataValue value, String key) {
         return Stream.ofNullable(value.lastAssignmentConfigs()).flatMap(List::stream)
-                .filter(config -> config.key().equals(StreamsRecords.STANDBY_REPLICAS)
-                        && config.value().matches("\\d{1,9}"))
-                .mapToInt(config -> Integer.parseInt(config.value())).findFirst().orElse(StreamsGroup.NONE);
+                .filter(config -> config.key().equals(key))
+                .map(StreamsGroupMetadataValue.LastAssignmentConfig::value).findFirst().orElse("");
     }
 
     private static StreamsMetadata metadata(StreamsGroupMemberMetadataValue value) {

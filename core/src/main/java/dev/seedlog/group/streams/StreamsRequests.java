@@ -46,8 +46,6 @@ final class StreamsRequests {
         HeartbeatRules.require((request.activeTasks() == null) == (request.standbyTasks() == null)
                 && (request.activeTasks() == null) == (request.warmupTasks() == null),
                 "If one task-type is non-null, all must be non-null.");
-        HeartbeatRules.require(request.taskOffsets() == null, "TaskOffsets are not supported yet.");
-        HeartbeatRules.require(request.taskEndOffsets() == null, "TaskEndOffsets are not supported yet.");
         if (request.topology() != null) {
             HeartbeatRules.require(
                     request.topology().subtopologies().stream().allMatch(each -> each.sourceTopicRegex().isEmpty()),
@@ -110,15 +108,16 @@ final class StreamsRequests {
                 .build()).toList();
     }
 
-    /** The metadata of a member after a request. A null field is unchanged. */
+    /** The metadata of a member after a request. A null field is unchanged, except the endpoint in a join. */
     static StreamsMetadata merge(StreamsMetadata last, StreamsGroupHeartbeatRequest request, ClientIdentity client) {
         StreamsGroupHeartbeatRequest.Endpoint endpoint = request.userEndpoint();
+        var lastEndpoint = request.memberEpoch() == CurrentAssignment.JOIN_EPOCH ? null : last.endpoint();
         return new StreamsMetadata(HeartbeatRules.orLast(request.instanceId(), last.instanceId()),
                 HeartbeatRules.orLast(request.rackId(), last.rack()), client,
                 HeartbeatRules.orLast(request.rebalanceTimeoutMs(), last.rebalanceTimeoutMs()),
                 request.topology() == null ? last.topologyEpoch() : request.topology().epoch(),
                 requireNonNullElse(request.processId(), last.processId()),
-                endpoint == null ? last.endpoint() : StreamsGroupMemberMetadataValue.Endpoint.builder()
+                endpoint == null ? lastEndpoint : StreamsGroupMemberMetadataValue.Endpoint.builder()
                         .host(endpoint.host()).port(endpoint.port()).build(),
                 request.clientTags() == null ? last.tags() : request.clientTags().stream()
                         .sorted(Comparator.comparing(StreamsGroupHeartbeatRequest.KeyValue::key))

@@ -9,7 +9,8 @@ enum StreamsStatus {
     INCORRECTLY_PARTITIONED_TOPICS,
     MISSING_INTERNAL_TOPICS,
     SHUTDOWN_APPLICATION,
-    ASSIGNMENT_DELAYED;
+    ASSIGNMENT_DELAYED,
+    MISSING_CLIENT_TAGS;
 
     /** A detail must fit into a string of the protocol, and may quote a client's names. */
     private static final int MAX_DETAIL_LENGTH = 4_096;

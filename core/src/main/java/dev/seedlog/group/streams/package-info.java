@@ -3,7 +3,7 @@
  * reconciliation are in {@code modern}.
  *
  * <p>{@link dev.seedlog.group.streams.StreamsGroups} is the way in, and {@code StreamsGroupHeartbeat} the place to
- * begin reading. As in Kafka 4.3, there are no warm-up tasks and no source topics by regular expression.
+ * begin reading. As in Kafka 4.4, no warm-up tasks are assigned, and there are no source topics by regular expression.
  */
 @NullMarked
 package dev.seedlog.group.streams;

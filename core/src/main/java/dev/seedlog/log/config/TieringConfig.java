@@ -9,12 +9,14 @@ import java.util.List;
  * @param copies whether segments are uploaded and then deleted locally; {@code remote.log.copy.disable} ends that
  * @param localRetentionMs the effective {@code local.retention.ms}; negative for no limit
  * @param localRetentionBytes the effective {@code local.retention.bytes}; negative for no limit
+ * @param copyLagMs the effective {@code remote.copy.lag.ms}; negative if no age causes an upload
+ * @param copyLagBytes the effective {@code remote.copy.lag.bytes}; negative if no size causes an upload
  * @param restoredOffsets {@code seedlog.remote.restored.offsets}
  */
 public record TieringConfig(boolean isEnabled, boolean copies, long localRetentionMs,
-        long localRetentionBytes, List<Long> restoredOffsets) {
+        long localRetentionBytes, long copyLagMs, long copyLagBytes, List<Long> restoredOffsets) {
     /** A topic without tiered storage. */
-    public static final TieringConfig OFF = new TieringConfig(false, false, -1, -1, List.of());
+    public static final TieringConfig OFF = new TieringConfig(false, false, -1, -1, 0, -1, List.of());
 
     /** The offset of the first record that a restored partition gets in this cluster; otherwise 0. */
     public long restoredOffset(int partition) {

@@ -29,6 +29,7 @@ import dev.seedlog.server.config.BrokerLoggers;
 import dev.seedlog.server.pipeline.ApiRow;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.quota.QuotaClass;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.CreateAclsRequest;
@@ -87,6 +88,8 @@ public final class AdminApis {
         decided(apis, AlterClientQuotasHandler.CALL,
                 row -> row.needs(AclOperation.ALTER_CONFIGS, ResourceType.CLUSTER));
         decided(apis, NodeRegistrationHandler.UNREGISTER_CALL,
+                row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
+        decided(apis, NodeRegistrationHandler.UNREGISTER_CONTROLLER_CALL,
                 row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
         decided(apis, UpdateFeaturesHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));
         decided(apis, ElectLeadersHandler.CALL, row -> row.needs(AclOperation.ALTER, ResourceType.CLUSTER));

@@ -6,6 +6,7 @@ import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.server.service.BrokerService;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.NewTopicSettings;
 import java.util.LinkedHashMap;

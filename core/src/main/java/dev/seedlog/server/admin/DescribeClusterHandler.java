@@ -9,6 +9,7 @@ import dev.seedlog.metadata.VersionRange;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.AuthorizedOperations;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;

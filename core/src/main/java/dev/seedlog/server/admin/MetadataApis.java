@@ -5,6 +5,7 @@ import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.ApiTable;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.DescribeClientQuotasRequest;

@@ -13,6 +13,7 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.AuthorizedOperations;
+import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;

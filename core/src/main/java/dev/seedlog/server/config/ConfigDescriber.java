@@ -128,7 +128,9 @@ public final class ConfigDescriber {
         for (ConfigKey key : ConfigDefinition.GROUP.keys()) {
             List<Value> values = ownValues(own, key, ConfigSource.GROUP);
             values.addAll(key.synonyms().isEmpty() ? defaultValue(key) : brokerValues(configs, key.synonyms()));
-            all.add(new Described(key.name(), key, false, values.get(0).text(), values));
+            if (own.containsKey(key.name()) || !InternalKeys.contains(key.name())) {
+                all.add(new Described(key.name(), key, false, values.get(0).text(), values));
+            }
         }
         return all;
     }

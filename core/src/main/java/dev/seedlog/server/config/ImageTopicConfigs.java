@@ -110,7 +110,8 @@ public final class ImageTopicConfigs implements TopicConfigs {
         boolean copies = !config.getBoolean(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE)
                 && !cleanup.contains("compact");
         return new TieringConfig(true, copies,
-                LocalRetention.TIME.limit(config), LocalRetention.SIZE.limit(config), config.restoredOffsets());
+                LocalRetention.TIME.limit(config), LocalRetention.SIZE.limit(config),
+                LocalRetention.TIME.copyLag(config), LocalRetention.SIZE.copyLag(config), config.restoredOffsets());
     }
 
     private TopicSettings settingsOf(TopicConfig config) {
@@ -122,7 +123,8 @@ public final class ImageTopicConfigs implements TopicConfigs {
                 config.getLong(TopicConfigKeys.MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
                 config.getLong(TopicConfigKeys.MESSAGE_TIMESTAMP_AFTER_MAX_MS),
                 CompressionPolicy.forConfigName(config.getString(TopicConfigKeys.COMPRESSION_TYPE)),
-                RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES);
+                RecordReader.DEFAULT_MAX_DECOMPRESSED_BYTES,
+                config.getInt(TopicConfigKeys.MAX_DECOMPRESSED_MESSAGE_BYTES));
         CompressionLevels levels = new CompressionLevels(config.getInt(TopicConfigKeys.COMPRESSION_GZIP_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_LZ4_LEVEL),
                 config.getInt(TopicConfigKeys.COMPRESSION_ZSTD_LEVEL));

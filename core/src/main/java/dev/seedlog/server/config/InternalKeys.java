@@ -16,7 +16,14 @@ final class InternalKeys {
             "seedlog.remote.restored.offsets", "server.max.startup.time.ms",
             "share.coordinator.cold.partition.snapshot.interval.ms",
             "share.coordinator.state.topic.prune.interval.ms", "unclean.leader.election.interval.ms",
-            "unstable.api.versions.enable", "unstable.feature.versions.enable");
+            "unstable.api.versions.enable", "unstable.feature.versions.enable",
+            "group.share.dlq.manager.class.name", "group.streams.max.warmup.replicas",
+            "group.streams.min.task.offset.interval.ms");
+
+    /** Keys of groups, which brokers have with the prefix "group.". */
+    private static final List<String> OF_GROUPS = List.of("consumer.assignor.offload.enable",
+            "share.assignor.offload.enable", "streams.acceptable.recovery.lag", "streams.assignor.offload.enable",
+            "streams.num.warmup.replicas", "streams.task.offset.interval.ms");
 
     /** Their default means no limit, but tools would show it as a throttle. */
     private static final List<String> THROTTLES = List.of("follower.replication.throttled.rate",
@@ -26,7 +33,7 @@ final class InternalKeys {
     }
 
     static boolean contains(String name) {
-        return NAMES.contains(name) || isThrottle(name);
+        return NAMES.contains(name) || OF_GROUPS.contains(name.replaceFirst("^group\\.", "")) || isThrottle(name);
     }
 
     static boolean isThrottle(String name) {

@@ -30,7 +30,7 @@ final class TieredTopicValidator {
 
     private static final List<ConfigKey> RETENTION_KEYS = List.of(TopicConfigKeys.RETENTION_MS,
             TopicConfigKeys.RETENTION_BYTES, TopicConfigKeys.LOCAL_RETENTION_MS, TopicConfigKeys.LOCAL_RETENTION_BYTES,
-            REMOTE_LOG_COPY_DISABLE);
+            TopicConfigKeys.REMOTE_COPY_LAG_MS, TopicConfigKeys.REMOTE_COPY_LAG_BYTES, REMOTE_LOG_COPY_DISABLE);
 
     private final EffectiveTopicConfigs effective;
     private final boolean hasTieredStorage;

@@ -31,7 +31,7 @@ import java.util.function.Function;
  * <li>DescribeGroups, versions 0 to 6. Version 3 returns the authorized operations (KIP-430), 6 distinguishes missing
  * groups from dead ones (KIP-1043).
  * <li>ListGroups, versions 0 to 5. Version 4 filters by state (KIP-518), 5 by type (KIP-848).
- * <li>DeleteGroups, versions 0 to 2 (KIP-229).
+ * <li>DeleteGroups, versions 0 to 3 (KIP-229). Version 3 has a message for errors of plugins, so it is null here.
  * </ul>
  */
 public final class GroupAdminHandlers {

@@ -30,7 +30,8 @@ public final class OffsetFilters {
     /** TxnOffsetCommit. */
     public static final AccessFilter<TxnOffsetCommitRequest> COMMIT_IN_TRANSACTION = new ItemFilter<>(
             TxnOffsetCommitRequest::topics, (request, topics) -> request.toBuilder().topics(topics).build(),
-            (access, request, topic) -> Checks.topic(access, AclOperation.READ, topic.name()),
+            (access, request, topic) -> Checks.topic(access, AclOperation.READ,
+                    access.nameOf(topic.topicId(), topic.name())),
             TxnOffsetCommitResponse::topics, (response, topics) -> response.toBuilder().topics(topics).build());
 
     /** OffsetDelete. Denied topics have an error for each partition. */

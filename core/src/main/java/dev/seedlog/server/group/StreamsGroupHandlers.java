@@ -28,15 +28,24 @@ import dev.seedlog.wire.message.StreamsGroupDescribeRequest;
 import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
+import dev.seedlog.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
+import dev.seedlog.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Handles StreamsGroupHeartbeat and StreamsGroupDescribe, each in version 0 (KIP-1071). */
+/**
+ * Handles StreamsGroupHeartbeat and StreamsGroupDescribe, each in versions 0 and 1 (KIP-1071), and
+ * StreamsGroupTopologyDescriptionUpdate. Only a plugin stores descriptions of topologies (KIP-1331). As in a Kafka
+ * without one, no member is asked for a description, and an update is rejected.
+ */
 final class StreamsGroupHandlers {
 
     /** The time that a heartbeat waits for its internal topics. The next heartbeat tries again. */
     private static final int CREATION_TIMEOUT_MS = 2_000;
+
+    private static final byte DESCRIPTION_NOT_REQUESTED = 0;
+    private static final byte DESCRIPTION_NOT_STORED = 1;
 
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final DynamicGroupConfig settings;
@@ -62,6 +71,13 @@ final class StreamsGroupHandlers {
                         StreamsGroupHandlers::described))
                 .needs(AclOperation.DESCRIBE, ResourceType.GROUP).filteredBy(StreamsGroupFilters.DESCRIBE)
                 .failsWith(StreamsGroupHandlers::describeFailed).handledBy(this::describe);
+        apis.serve(Api.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, StreamsGroupTopologyDescriptionUpdateRequest::read)
+                .ownedByAnyShard()
+                .needs(AclOperation.READ, ResourceType.GROUP, StreamsGroupTopologyDescriptionUpdateRequest::groupId)
+                .failsWithErrorCode(StreamsGroupTopologyDescriptionUpdateResponse::ofError)
+                .handledBy((context, request) -> context.respond(StreamsGroupTopologyDescriptionUpdateResponse.builder()
+                        .errorCode(ErrorCode.UNSUPPORTED_VERSION.code())
+                        .errorMessage("This broker stores no descriptions of topologies.").build()));
     }
 
     private void heartbeat(RequestContext context, StreamsGroupHeartbeatRequest request) {
@@ -86,7 +102,8 @@ final class StreamsGroupHandlers {
         } else {
             ClientIdentity client = GroupMembershipHandlers.identityOf(context);
             coordinators.submit(request.groupId(), groups -> ResultCollector.charged(context,
-                    groups.of(StreamsGroups.class).heartbeat(request, client), StreamsHeartbeatResult::response)
+                    groups.of(StreamsGroups.class).heartbeat(request, context.version(), client),
+                    StreamsHeartbeatResult::response)
                     .by(context.client().user()), reply);
         }
     }
@@ -114,11 +131,14 @@ final class StreamsGroupHandlers {
             return;
         }
         int operations = AuthorizedOperations.onGroup(request.includeAuthorizedOperations());
+        byte description = request.includeTopologyDescription() ? DESCRIPTION_NOT_STORED : DESCRIPTION_NOT_REQUESTED;
         GroupAdminHandlers.describeEach(context, coordinators, request.groupIds(),
                 (groups, groupId) -> groups.of(StreamsGroups.class).describe(groupId),
                 StreamsGroupHandlers::notDescribed,
                 groups -> described(groups.stream().map(group -> group.errorCode() != ErrorCode.NONE.code() ? group
-                        : group.toBuilder().authorizedOperations(operations).build()).toList()));
+                        : group.toBuilder().authorizedOperations(operations).topologyDescriptionStatus(description)
+                                .build())
+                        .toList()));
     }
 
     private boolean isEnabled() {

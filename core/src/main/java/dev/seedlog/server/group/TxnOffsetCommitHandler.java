@@ -28,12 +28,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles TxnOffsetCommit, versions 0 to 5: commits offsets in a producer's transaction. Version 2 has leader epochs, 3
- * the group member (KIP-447), 4 TRANSACTION_ABORTABLE, 5 adds the group to the transaction (KIP-890).
+ * Handles TxnOffsetCommit, versions 0 to 6: commits offsets in a producer's transaction. Version 2 has leader epochs, 3
+ * the group member (KIP-447), 4 TRANSACTION_ABORTABLE, 5 adds the group to the transaction (KIP-890). Version 6
+ * has topic ids, and tells a missing group and a stale member epoch from a wrong generation (KIP-1319).
  */
 final class TxnOffsetCommitHandler {
 
     private static final short FIRST_VERSION_WITH_LOADING = 2;
+    private static final short FIRST_VERSION_BY_ID = 6;
 
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final MetadataView metadata;
@@ -51,7 +53,8 @@ final class TxnOffsetCommitHandler {
     }
 
     void handle(RequestContext context, TxnOffsetCommitRequest request) {
-        OffsetCommitHandler.commit(context, metadata, asOffsetCommit(request), false,
+        OffsetCommitHandler.commit(context, metadata, asOffsetCommit(request),
+                context.version() >= FIRST_VERSION_BY_ID,
                 committed -> context.respond(response(committed, context.version())),
                 (existing, reply) -> verify(context, request, existing, reply));
     }
@@ -111,6 +114,7 @@ final class TxnOffsetCommitHandler {
         List<OffsetCommitRequest.OffsetCommitRequestTopic> topics = new ArrayList<>(request.topics().size());
         for (TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic topic : request.topics()) {
             topics.add(OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic.name())
+                    .topicId(topic.topicId())
                     .partitions(topic.partitions().stream()
                             .map(partition -> OffsetCommitRequest.OffsetCommitRequestPartition.builder()
                                     .partitionIndex(partition.partitionIndex())
@@ -121,7 +125,7 @@ final class TxnOffsetCommitHandler {
                     .build());
         }
         return OffsetCommitRequest.builder().groupId(request.groupId())
-                .generationIdOrMemberEpoch(request.generationId()).memberId(request.memberId())
+                .generationIdOrMemberEpoch(request.generationIdOrMemberEpoch()).memberId(request.memberId())
                 .groupInstanceId(request.groupInstanceId()).topics(topics).build();
     }
 
@@ -129,6 +133,7 @@ final class TxnOffsetCommitHandler {
         List<TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic> topics = new ArrayList<>(committed.topics().size());
         for (OffsetCommitResponse.OffsetCommitResponseTopic topic : committed.topics()) {
             topics.add(TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic.builder().name(topic.name())
+                    .topicId(topic.topicId())
                     .partitions(topic.partitions().stream()
                             .map(partition -> result(partition.partitionIndex(), known(partition.errorCode(), version)))
                             .toList())
@@ -137,7 +142,12 @@ final class TxnOffsetCommitHandler {
         return TxnOffsetCommitResponse.builder().topics(topics).build();
     }
 
+    /** Replaces an error that clients of a version do not know. */
     private static short known(short error, short version) {
+        if (version < FIRST_VERSION_BY_ID
+                && (error == ErrorCode.GROUP_ID_NOT_FOUND.code() || error == ErrorCode.STALE_MEMBER_EPOCH.code())) {
+            return ErrorCode.ILLEGAL_GENERATION.code();
+        }
         return version < FIRST_VERSION_WITH_LOADING && error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code()
                 ? ErrorCode.COORDINATOR_NOT_AVAILABLE.code() : error;
     }
@@ -152,6 +162,7 @@ final class TxnOffsetCommitHandler {
         List<TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
         for (TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic topic : request.topics()) {
             topics.add(TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic.builder().name(topic.name())
+                    .topicId(topic.topicId())
                     .partitions(topic.partitions().stream()
                             .map(partition -> result(partition.partitionIndex(), error.code())).toList())
                     .build());

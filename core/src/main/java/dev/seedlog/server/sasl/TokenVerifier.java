@@ -79,6 +79,9 @@ final class TokenVerifier {
                 .setRequireIssuedAt();
         if (!config.audience().isEmpty()) {
             consumer.setExpectedAudience(config.audience().toArray(new String[0]));
+        } else if (config.allowsAnyAudience()) {
+            // Without sasl.oauthbearer.allow.unverified.audience, the library rejects each token with an audience.
+            consumer.setSkipDefaultAudienceValidation();
         }
         // A token must match sasl.oauthbearer.expected.issuer and sasl.oauthbearer.expected.audience, if they are set.
         if (config.issuer() != null) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The operations that a client may perform, by an unchanging list of ACLs. Decisions are kept. */
 final class ClientPermissions {
@@ -24,7 +25,7 @@ final class ClientPermissions {
             | AclOperation.DELETE.bit() | AclOperation.ALTER.bit();
 
     private final AclsImage acls;
-    /** The ACLs about this client: by its principal or the wildcard, and by its host or the wildcard. */
+    /** The ACLs about this client: by its principal or the wildcard, and by any host that matches. */
     private final List<AclIndex> own;
     private final boolean superUser;
     private final boolean allowsWithoutAcl;
@@ -36,8 +37,7 @@ final class ClientPermissions {
             DecisionMemory memory) {
         this.memory = memory;
         this.acls = acls;
-        this.own = List.of(acls.of(principal, host), acls.of(principal, AclBinding.ALL_HOSTS),
-                acls.of(ANY_PRINCIPAL, host), acls.of(ANY_PRINCIPAL, AclBinding.ALL_HOSTS));
+        this.own = Stream.of(principal, ANY_PRINCIPAL).flatMap(each -> acls.matching(each, host).stream()).toList();
         this.superUser = superUser;
         this.allowsWithoutAcl = allowsWithoutAcl;
     }

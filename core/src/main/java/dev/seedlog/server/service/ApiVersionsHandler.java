@@ -15,11 +15,13 @@ import dev.seedlog.wire.message.ApiVersionsResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Handles ApiVersions, versions 0 to 4. The response has the supported APIs and the features of the cluster (KIP-584).
+ * Handles ApiVersions, versions 0 to 5. The response has the supported APIs and the features of the cluster (KIP-584).
  * Version 3 has the client's name (KIP-511). Features whose lowest level is 0 are only returned since version 4,
- * because older clients reject them.
+ * because older clients reject them. Version 5 can name the cluster and the broker that the client expects at this
+ * address. If either differs, the client must bootstrap again (KIP-1242).
  *
  * <p>Produce is listed from version 0 on although version 3 is the first supported one, because librdkafka requires
  * that.
@@ -28,18 +30,26 @@ public final class ApiVersionsHandler {
 
     private static final short FIRST_VERSION_WITH_CLIENT = 3;
     private static final short FIRST_VERSION_WITH_LEVEL_0 = 4;
+    private static final int NO_NODE = -1;
     private static final Pattern CLIENT_TEXT = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
     private final ApiTable served;
     private final MetadataView metadata;
     private final FeatureFacts features;
+    private final @Nullable ClusterIdentity broker;
     private PeerVersions controller = PeerVersions.CURRENT;
 
-    /** Creates the handler for the APIs of a table. */
-    public ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features) {
+    /**
+     * Creates the handler for the APIs of a table.
+     *
+     * @param broker null on the listener of a controller, which does not check a client's expectation, as in Kafka
+     */
+    public ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features,
+            @Nullable ClusterIdentity broker) {
         this.served = served;
         this.metadata = metadata;
         this.features = features;
+        this.broker = broker;
     }
 
     /** Limits the forwarded APIs to the versions of the active controller (KIP-590). */
@@ -68,8 +78,14 @@ public final class ApiVersionsHandler {
     private void respond(RequestContext context, ApiVersionsRequest request) {
         boolean named = CLIENT_TEXT.matcher(request.clientSoftwareName()).matches()
                 && CLIENT_TEXT.matcher(request.clientSoftwareVersion()).matches();
-        if (context.version() >= FIRST_VERSION_WITH_CLIENT && !named) {
+        boolean hasHalfAnIdentity = (request.clusterId() == null) != (request.nodeId() == NO_NODE);
+        if (context.version() >= FIRST_VERSION_WITH_CLIENT && !named || hasHalfAnIdentity) {
             context.respond(ApiVersionsResponse.ofError(ErrorCode.INVALID_REQUEST));
+            return;
+        }
+        if (broker != null && request.clusterId() != null
+                && !broker.equals(new ClusterIdentity(request.clusterId(), request.nodeId()))) {
+            context.respond(ApiVersionsResponse.ofError(ErrorCode.REBOOTSTRAP_REQUIRED));
             return;
         }
         if (named) {

@@ -47,6 +47,7 @@ public final class PeerVersions {
             case BROKER_HEARTBEAT, WRITE_TXN_MARKERS, DESCRIBE_CLUSTER, UPDATE_FEATURES -> 1;
             case ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, UPDATE_RAFT_VOTER, CONTROLLER_REGISTRATION, ENVELOPE -> 0;
             case ALLOCATE_PRODUCER_IDS, ASSIGN_REPLICAS_TO_DIRS, ALTER_PARTITION_REASSIGNMENTS -> 0;
+            case UNREGISTER_CONTROLLER -> -1;
             default -> api.highestVersion();
         };
     }

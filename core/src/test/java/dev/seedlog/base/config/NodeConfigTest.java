@@ -91,6 +91,7 @@ class NodeConfigTest {
         NodeConfig node = NodeConfig.of(Config.of(entries("broker.id", "4", "process.roles", "broker", "listeners",
                 "PLAINTEXT://:9092", "controller.listener.names", "C", "controller.quorum.bootstrap.servers", "x:1")));
         assertEquals(4, node.nodeId());
+        assertTrue(node.warnings().toString().contains("is deprecated; write node.id"));
         assertEquals(List.of(new HostPort("x", 1)), node.bootstrapControllers());
         assertEquals(List.of("C"), node.controllerListenerNames());
     }

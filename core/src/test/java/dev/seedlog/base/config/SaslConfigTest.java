@@ -1,6 +1,7 @@
 package dev.seedlog.base.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -111,6 +112,16 @@ class SaslConfigTest {
         assertNull(node(settings).sasl().listener("SASL_PLAINTEXT").tokens().issuer());
         settings[7] = "";
         assertTrue(problem(settings).contains("tokens without a signature are not accepted"));
+    }
+
+    @Test
+    void anUnverifiedIssuerGivesAWarningUnlessItIsAllowed() {
+        String[] settings = {"sasl.enabled.mechanisms", "OAUTHBEARER", "sasl.jaas.config", TOKENS + ";",
+            "sasl.oauthbearer.jwks.endpoint.url", "https://login/keys", "sasl.oauthbearer.allow.unverified.issuer",
+            "false"};
+        assertTrue(node(settings).warnings().toString().contains("any issuer"));
+        settings[7] = "true";
+        assertFalse(node(settings).warnings().toString().contains("any issuer"));
     }
 
     @Test

@@ -21,7 +21,7 @@ class StickyAssignorTest {
 
     private static List<StickyAssignor.Member> members(List<Assignment<TaskKey>> targets, String... processes) {
         return IntStream.range(0, processes.length).mapToObj(i -> new StickyAssignor.Member(processes[i],
-                i < targets.size() ? targets.get(i) : Assignment.<TaskKey>empty())).toList();
+                i < targets.size() ? targets.get(i) : Assignment.<TaskKey>empty(), List.of())).toList();
     }
 
     private static Assignment<TaskKey> active(Assignment<TaskKey> tasks) {

@@ -40,6 +40,7 @@ class BrokerDefaultsOfTopicsTest {
         SEEN.put("most compaction lag ms", topics -> topics.log("t").compaction().maxLagMs());
         SEEN.put("tombstones stay ms", topics -> topics.log("t").compaction().deleteRetentionMs());
         SEEN.put("producers stay ms", topics -> topics.log("t").producerIdExpirationMs());
+        SEEN.put("record bytes", topics -> topics.settings("t").rules().maxRecordBytes());
         SEEN.put("batch bytes", topics -> topics.settings("t").rules().maxBatchBytes());
         SEEN.put("timestamps", topics -> topics.settings("t").rules().timestampType());
         SEEN.put("timestamps before ms", topics -> topics.settings("t").rules().timestampBeforeMaxMs());
@@ -80,6 +81,7 @@ class BrokerDefaultsOfTopicsTest {
         "log.roll.ms; 19; segment ms; 19",
         "log.segment.bytes; 2000000; segment bytes; 2000000",
         "log.segment.delete.delay.ms; 20; file delete delay ms; 20",
+        "max.decompressed.message.bytes; 21; record bytes; 21",
         "message.max.bytes; 21; batch bytes; 21",
         "min.insync.replicas; 2; replicas in sync; 2",
         "producer.id.expiration.ms; 22; producers stay ms; 22",

@@ -184,7 +184,10 @@ class TokenExchangeTest {
         JwtClaims claims = claims();
         claims.setAudience("kafka");
         assertRejected(readyVerifier(), sign(claims, key));
-        assertRejected(readyVerifier("sasl.oauthbearer.expected.audience", "other"), sign(claims, key));
+        assertRejected(readyVerifier("sasl.oauthbearer.expected.audience", "other",
+                "sasl.oauthbearer.allow.unverified.audience", "true"), sign(claims, key));
+        assertEquals("alice",
+                user(readyVerifier("sasl.oauthbearer.allow.unverified.audience", "true"), sign(claims, key)));
         assertEquals("alice", user(readyVerifier("sasl.oauthbearer.expected.audience", "other,kafka"),
                 sign(claims, key)));
     }

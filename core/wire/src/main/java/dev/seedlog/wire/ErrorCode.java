@@ -274,7 +274,14 @@ public enum ErrorCode {
     /** The epoch of the streams topology is an old one. */
     STREAMS_TOPOLOGY_FENCED(132, false, "The epoch of the streams topology is an old one."),
     /** The broker has as many share sessions as it may have. */
-    SHARE_SESSION_LIMIT_REACHED(133, true, "The broker has as many share sessions as it may have.");
+    SHARE_SESSION_LIMIT_REACHED(133, true, "The broker has as many share sessions as it may have."),
+    /** A group could not be deleted; its result has the reason. */
+    GROUP_DELETION_FAILED(134, false, "A group could not be deleted; its result has the reason."),
+    /** The description of a streams topology could not be stored. */
+    STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED(135, false,
+            "The description of a streams topology could not be stored."),
+    /** No controller with this id is registered. */
+    CONTROLLER_ID_NOT_REGISTERED(136, false, "No controller with this id is registered.");
 
     private static final int LOWEST = UNKNOWN_SERVER_ERROR.code;
     private static final ErrorCode[] BY_CODE = values();

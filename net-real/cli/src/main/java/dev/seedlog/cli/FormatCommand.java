@@ -68,7 +68,7 @@ public final class FormatCommand implements Callable<Integer> {
     private boolean ignoreFormatted;
 
     @Option(names = {"-r", "--release-version"}, paramLabel = "VERSION",
-            description = "The Kafka release whose metadata version and features the new cluster has (default: 4.3).")
+            description = "The Kafka release whose metadata version and features the new cluster has (default: 4.4).")
     private @Nullable String release;
 
     @Option(names = {"-f", "--feature"}, paramLabel = "NAME=LEVEL",

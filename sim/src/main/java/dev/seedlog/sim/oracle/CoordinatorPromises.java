@@ -100,7 +100,8 @@ record CoordinatorPromises(MetadataImage metadata, Consumer<Promise> found) {
             offsets.forEach((at, offset) -> offset(commit.groupId(), at.topic(), at.partition(), offset));
         } else if (request instanceof TxnOffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions().forEach(
-                    each -> offsets.put(new TopicPartition(topic.name(), each.partitionIndex()),
+                    each -> offsets.put(
+                            new TopicPartition(nameOf(topic.topicId(), topic.name()), each.partitionIndex()),
                             each.committedOffset())));
             offsets.forEach((at, offset) -> offset(commit.groupId(), at.topic(), at.partition(), offset));
         } else if (request instanceof OffsetFetchRequest fetch && response instanceof OffsetFetchResponse fetched) {

@@ -175,8 +175,10 @@ final class SingleRequests {
     ErrorCode commitOffset(String transactionalId, ProducerSession session, String group, long offset) {
         return await(send(Api.TXN_OFFSET_COMMIT, TxnOffsetCommitRequest.builder().transactionalId(transactionalId)
                 .groupId(group).producerId(session.producerId()).producerEpoch(session.epoch())
-                .topics(List.of(TxnOffsetCommitRequestTopic.builder().name(PARTITION.topic()).partitions(List.of(
-                        TxnOffsetCommitRequestPartition.builder().committedOffset(offset).build())).build()))
+                .topics(List.of(TxnOffsetCommitRequestTopic.builder().name(PARTITION.topic())
+                        .topicId(client.view().topicId(PARTITION.topic())).partitions(List.of(
+                                TxnOffsetCommitRequestPartition.builder().committedOffset(offset).build()))
+                        .build()))
                 .build(),
                 (body, version) -> ErrorCode.forCode(TxnOffsetCommitResponse.read(body, version).topics().get(0)
                         .partitions().get(0).errorCode())));

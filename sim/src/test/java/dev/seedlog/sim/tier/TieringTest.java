@@ -158,6 +158,28 @@ class TieringTest {
     }
 
     @Test
+    void aCopyLagDelaysUploadsUntilEitherLimit() {
+        try (var t = TieredTopic.on(1, "local.retention.bytes", "-2", "remote.copy.lag.ms", "60000",
+                "remote.copy.lag.bytes", "1100")) {
+            expectCopyLag(t);
+        }
+    }
+
+    @Test
+    void aCopyLagHasDefaultsOnTheBroker() {
+        try (var t = TieredTopic.cluster(1, "log.remote.copy.lag.ms", "60000", "log.remote.copy.lag.bytes", "1100")) {
+            expectCopyLag(t.create("local.retention.bytes", "-2"));
+        }
+    }
+
+    private static void expectCopyLag(TieredTopic t) {
+        t.produce(35).awaitUploaded(20).runFor(50_000);
+        assertEquals(20, t.manifest().segments().endOffset());
+        t.runFor(10_000);
+        t.awaitUploaded(30);
+    }
+
+    @Test
     void localRetentionHasDefaultsOnTheBroker() {
         try (var t = TieredTopic.cluster(1, "log.local.retention.bytes", "1100", "log.local.retention.ms", "5000")) {
             t.create();

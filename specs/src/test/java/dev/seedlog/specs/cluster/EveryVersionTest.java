@@ -156,6 +156,7 @@ class EveryVersionTest {
         return switch (step.api()) {
             // The client has logged in already.
             case SASL_HANDSHAKE, SASL_AUTHENTICATE -> ErrorCode.ILLEGAL_SASL_STATE;
+            case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE -> ErrorCode.UNSUPPORTED_VERSION;
             case ELECT_LEADERS -> ErrorCode.ELECTION_NOT_NEEDED;
             // The only voter stays the leader.
             case BEGIN_QUORUM_EPOCH, END_QUORUM_EPOCH -> ErrorCode.FENCED_LEADER_EPOCH;

@@ -94,7 +94,7 @@ class ForwardingTest {
     private void start() {
         apis.serve(Api.CREATE_TOPICS, CreateTopicsRequest::read).needsNoPermission().handledBy(
                 (context, request) -> context.respond(CreateTopicsResponse.builder().build()));
-        new ApiVersionsHandler(apis, () -> image, new FeatureFacts(() -> 0, () -> 0)).register(apis);
+        new ApiVersionsHandler(apis, () -> image, new FeatureFacts(() -> 0, () -> 0), null).register(apis);
         Script[] controller = new Script[1];
         world.node("controller").start(1, (env, control) -> controller[0] = new Script(env, control));
         world.node("broker").start(1, (env, control) -> broker = new Script(env, control));

@@ -39,11 +39,11 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.utils.BufferSupplier;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.metadata.MetadataRecordSerde;
-import org.apache.kafka.metadata.bootstrap.BootstrapDirectory;
+import org.apache.kafka.metadata.bootstrap.BootstrapMetadata;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.DynamicVoters;
@@ -116,6 +116,19 @@ class KafkaDirectoryTest {
         assertEquals(MetadataVersion.LATEST, node.awaitServing().metadata().metadataVersion());
     }
 
+    /** Kafka 4.4 has these records in the snapshot at offset 0, which is no committed state (KIP-1170). */
+    @Test
+    void theFirstLeaderAppendsTheRecordsThatKafkaHasFormatted() throws Exception {
+        withoutOtherFeatures(formatter()).setReleaseVersion(org.apache.kafka.server.common.MetadataVersion.IBP_4_3_IV0)
+                .setFeatureLevel("group.version", (short) 1).run();
+        node.config("controller.quorum.voters", STATIC_VOTERS);
+        startOnCopy(node);
+        assertEquals(MetadataVersion.V4_3_IV0, node.awaitServing().metadata().metadataVersion());
+        assertEquals(1, node.stop().start().awaitServing().metadata().features().level("group.version"));
+        byte[] log = node.disk().content(DATA + "/" + PARTITION + "/00000000000000000000.log");
+        assertTrue(new String(log, StandardCharsets.ISO_8859_1).contains("Bootstrap records"));
+    }
+
     @Test
     void aDynamicVoterStartsOnAFormattedDirectory() throws Exception {
         withoutOtherFeatures(formatter()).setHasDynamicQuorum(true)
@@ -132,7 +145,7 @@ class KafkaDirectoryTest {
         startOnCopy(node);
         node.awaitExit().retire();
         assertEquals(2, node.exitStatus());
-        assertTrue(node.exitReason().matches("node 1 .*Apache Kafka.*share.version=1.*kafka-features.sh.*"),
+        assertTrue(node.exitReason().matches("node 1 .*Apache Kafka.*share.version=2.*kafka-features.sh.*"),
                 node.exitReason());
     }
 
@@ -186,7 +199,7 @@ class KafkaDirectoryTest {
         cluster.runFor(Duration.ofSeconds(1));
         copyOut("bootstrap.checkpoint", "bootstrap.checkpoint");
         assertEquals(MetadataVersion.LATEST.level(),
-                new BootstrapDirectory(real.toString()).read().metadataVersion().featureLevel());
+                BootstrapMetadata.fromDirectory(real).metadataVersion().featureLevel());
 
         copyOut(PARTITION + "/quorum-state", "quorum-state");
         ElectionState election = new FileQuorumStateStore(real.resolve("quorum-state").toFile())

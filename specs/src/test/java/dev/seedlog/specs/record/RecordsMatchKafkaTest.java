@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 class RecordsMatchKafkaTest {
 
     private static final ValidationRules ANYTHING = new ValidationRules(false, Integer.MAX_VALUE,
-            TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE, CompressionPolicy.PRODUCER, 1 << 28);
+            TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE, CompressionPolicy.PRODUCER, 1 << 28,
+            Integer.MAX_VALUE);
 
     @Provide
     Arbitrary<List<Sample>> samples() {

@@ -32,7 +32,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.utils.ByteBufferOutputStream;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /** Valid and mutated batches get the same result as from Kafka's LogValidator, with every setting of a topic. */
 class ValidatorMatchesKafkaTest {
@@ -55,7 +55,7 @@ class ValidatorMatchesKafkaTest {
         return Combinators.combine(Arbitraries.of(true, false), Arbitraries.of(TimestampType.class), window, window,
                 policy)
                 .as((keys, type, before, after, compression) -> new ValidationRules(keys, Integer.MAX_VALUE, type,
-                        before, after, compression, 1 << 28));
+                        before, after, compression, 1 << 28, Integer.MAX_VALUE));
     }
 
     private static BatchValidation ours(byte[] bytes, ValidationRules rules) {
@@ -180,7 +180,7 @@ class ValidatorMatchesKafkaTest {
         // The record ends with the value's length, the value and the header count. 0x81 0x00 is the varint -1.
         bytes[bytes.length - 3] = (byte) 0x81;
         ValidationRules rules = new ValidationRules(false, Integer.MAX_VALUE, TimestampType.LOG_APPEND_TIME, 0, 0,
-                CompressionPolicy.of(Compression.GZIP), 1 << 28);
+                CompressionPolicy.of(Compression.GZIP), 1 << 28, Integer.MAX_VALUE);
         compare(sealed(bytes), rules, "long length", ValidatorMatchesKafkaTest::withoutSize);
     }
 

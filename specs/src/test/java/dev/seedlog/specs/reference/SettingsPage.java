@@ -25,7 +25,7 @@ final class SettingsPage {
         return """
                 # Settings
 
-                Settings have the names, types and defaults of Apache Kafka 4.3. A node reads them from the file
+                Settings have the names, types and defaults of Apache Kafka 4.4. A node reads them from the file
                 `server.properties`, from variables such as `KAFKA_NUM_PARTITIONS`, and from `--override`.
                 The later source has precedence.
 

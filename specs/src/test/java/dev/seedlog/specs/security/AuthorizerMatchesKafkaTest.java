@@ -51,7 +51,7 @@ class AuthorizerMatchesKafkaTest {
     private static final int QUESTIONS = 60;
     private static final List<String> NAMES = List.of("a", "ab", "abc", "abd", "b", "*", "hardcode", "h", "a.b");
     private static final List<String> PRINCIPALS = List.of("User:alice", "User:bob", "User:*", "Group:alice");
-    private static final List<String> HOSTS = List.of("*", "10.0.0.1", "10.0.0.2");
+    private static final List<String> HOSTS = List.of("*", "10.0.0.1", "10.0.0.2", "10.0.0.0/31", "10.0.0.0/8", "::/0");
     private static final Clock CLOCK = new Clock() {
         @Override
         public long nanoTime() {

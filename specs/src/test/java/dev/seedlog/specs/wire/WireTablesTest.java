@@ -73,7 +73,7 @@ class WireTablesTest {
 
     @Test
     void unknownNumbersHaveNoType() {
-        for (int id : new int[] {-1, 4, 7, 93, 200, Short.MAX_VALUE, Short.MIN_VALUE}) {
+        for (int id : new int[] {-1, 4, 7, 95, 200, Short.MAX_VALUE, Short.MIN_VALUE}) {
             assertNull(Api.forId((short) id));
         }
         assertNull(MetadataRecordType.forId(6));

@@ -76,6 +76,7 @@ public final class ValidValues implements RequestGenerator.Values {
             case PUSH_TELEMETRY -> List.of(new Step(Api.GET_TELEMETRY_SUBSCRIPTIONS, 0));
             case BROKER_HEARTBEAT, UNREGISTER_BROKER, ALLOCATE_PRODUCER_IDS, ALTER_PARTITION, ASSIGN_REPLICAS_TO_DIRS ->
                     List.of(new Step(Api.BROKER_REGISTRATION, 4));
+            case UNREGISTER_CONTROLLER -> List.of(new Step(Api.CONTROLLER_REGISTRATION, 0));
             default -> List.of();
         };
     }
@@ -120,7 +121,7 @@ public final class ValidValues implements RequestGenerator.Values {
         put("cleanup.policy", "KeyValue.key");
         put("compact", "KeyValue.value");
         put(0, "activeTasks", "standbyTasks", "warmupTasks", "Subtopology.repartitionSourceTopics");
-        put(null, "taskOffsets", "taskEndOffsets");
+        put("0", "TaskOffset.subtopologyId");
     }
 
     private void addAdministration(String name, String topic) {
@@ -142,6 +143,8 @@ public final class ValidValues implements RequestGenerator.Values {
         put(1e6, "OpData.value");
         put("__cluster_metadata", "topicName", "TopicSnapshot.name");
         put("seedlog", "clientSoftwareName", "clientSoftwareVersion");
+        put(null, "ApiVersions.clusterId");
+        put(-1, "ApiVersions.nodeId");
         put(true, "includeSynonyms", "includeDocumentation", "includeClusterAuthorizedOperations",
                 "includeTopicAuthorizedOperations");
     }

@@ -16,6 +16,7 @@ import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
@@ -38,7 +39,7 @@ class GroupConfigsTest extends SingleNodeTest {
         ConfigDefinition.GROUP.keys().forEach(key -> ours.put(key.name(), key.type() + " " + key.defaultText()));
         TreeMap<String, String> kafkas = new TreeMap<>();
         GroupConfig.CONFIG_DEF.configKeys().forEach((name, key) -> kafkas.put(name, key.type + " "
-                + key.defaultValue));
+                + ConfigDef.convertToString(key.defaultValue, key.type)));
         assertEquals(kafkas, ours);
         assertEquals(List.of(ClientMetricsConfigs.INTERVAL_MS_CONFIG, ClientMetricsConfigs.MATCH_CONFIG,
                 ClientMetricsConfigs.METRICS_CONFIG),

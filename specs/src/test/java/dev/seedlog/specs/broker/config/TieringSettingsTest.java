@@ -64,6 +64,7 @@ class TieringSettingsTest extends SingleNodeTest {
             topics = combined(combined(topics, "retention." + unit, "-1", "5"), "local.retention." + unit, "-1", "0",
                     "5", "6");
         }
+        topics = combined(combined(topics, "remote.copy.lag.ms", "5"), "remote.copy.lag.bytes", "6");
         // Kafka skips these rules if the broker has no defaults at all.
         Map<String, String> defaults = Map.of("retention.ms", "604800000");
         for (ConfigsImage before : List.of(ConfigsImage.EMPTY, ConfigsImage.EMPTY.with(TOPIC, TIERED, "true"))) {

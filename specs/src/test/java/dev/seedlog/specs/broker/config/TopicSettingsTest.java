@@ -11,6 +11,10 @@ import dev.seedlog.specs.broker.Texts;
 import dev.seedlog.wire.ErrorCode;
 import java.time.Duration;
 import java.util.List;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
 /** The effect of each topic setting on the log: two topics differ in one setting, and in their files on the disk. */
@@ -197,6 +201,21 @@ class TopicSettingsTest extends SingleNodeTest {
     @Test
     void appliesTheZstdLevel() {
         assertStronger("zstd", "compression.zstd.level", "-5", "19");
+    }
+
+    @Test
+    void limitsTheDecompressedSizeOfARecord() {
+        // Besides its value, this record has six bytes after its length.
+        createTopic("limited", 1, "max.decompressed.message.bytes", "56");
+        assertEquals(0, produceZeros(Compression.gzip().build(), 50));
+        assertEquals(ErrorCode.INVALID_RECORD.code(),
+                produceZeros(Compression.gzip().build(), 51));
+        assertEquals(0, produceZeros(Compression.NONE, 51));
+    }
+
+    private short produceZeros(Compression compression, int count) {
+        MemoryRecords batch = MemoryRecords.withRecords(compression, new SimpleRecord(nowMs(), new byte[count]));
+        return DataPath.produce(client, "limited", 0, Utils.toArray(batch.buffer())).errorCode();
     }
 
     private void assertStronger(String codec, String key, String weak, String strong) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.management.JMException;
 import javax.management.ObjectName;
-import org.apache.kafka.common.utils.Sanitizer;
+import org.apache.kafka.common.utils.internals.Sanitizer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

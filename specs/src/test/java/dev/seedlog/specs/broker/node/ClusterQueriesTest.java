@@ -48,7 +48,7 @@ class ClusterQueriesTest extends SingleNodeTest {
 
     @Test
     void everyVersionOfApiVersionsListsTheServedApis() {
-        for (int version = 0; version <= 4; version++) {
+        for (int version = 0; version <= Api.API_VERSIONS.highestVersion(); version++) {
             ApiVersionsResponse response = client.call(Api.API_VERSIONS, version, ApiVersionsRequest.builder()
                     .clientSoftwareName("test").clientSoftwareVersion("1.0").build(), ApiVersionsResponse::read);
             assertEquals(0, response.errorCode(), "version " + version);
@@ -68,6 +68,21 @@ class ClusterQueriesTest extends SingleNodeTest {
         assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), response.errorCode());
         assertEquals(List.of(Api.API_VERSIONS.id()), response.apiKeys().stream().map(each -> each.apiKey()).toList());
         assertFalse(client.isClosed());
+    }
+
+    @Test
+    void aClientThatExpectsAnotherBrokerMustBootstrapAgain() {
+        String clusterId = metadata(Api.METADATA.highestVersion(), null).clusterId();
+        assertEquals(ErrorCode.NONE, expect(clusterId, 1));
+        assertEquals(ErrorCode.REBOOTSTRAP_REQUIRED, expect(clusterId, 2));
+        assertEquals(ErrorCode.REBOOTSTRAP_REQUIRED, expect("other", 1));
+        assertEquals(ErrorCode.INVALID_REQUEST, expect(clusterId, -1));
+    }
+
+    private ErrorCode expect(String clusterId, int nodeId) {
+        return ErrorCode.forCode(client.call(Api.API_VERSIONS, 5, ApiVersionsRequest.builder().clientSoftwareName("a")
+                .clientSoftwareVersion("1").clusterId(clusterId).nodeId(nodeId).build(), ApiVersionsResponse::read)
+                .errorCode());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.seedlog.server.admin;
+package dev.seedlog.server.service;
 
 import dev.seedlog.metadata.MetadataImage;
 
@@ -16,7 +16,7 @@ public record ClusterIdentity(String clusterId, int nodeId) {
      * The controller id in Metadata responses. Clients cannot connect to controllers, and each broker forwards their
      * requests, so this is any active broker, preferably this one.
      */
-    int controllerFor(MetadataImage image) {
+    public int controllerFor(MetadataImage image) {
         if (image.cluster().isActive(nodeId)) {
             return nodeId;
         }
