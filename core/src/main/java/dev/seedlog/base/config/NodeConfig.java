@@ -117,7 +117,8 @@ public final class NodeConfig {
                     .ifPresent(why -> warnings.add(entry.name() + " (" + entry.source() + ") has no effect: " + why));
         }
         warnings.addAll(ConfigLimits.warnings(config));
-        warnings.addAll(sasl().warnings());
+        listeners.stream().filter(listener -> listener.protocol().hasSasl())
+                .forEach(listener -> warnings.addAll(TokenConfig.warnings(config, listener.name())));
         config.entry(BrokerConfigKeys.BROKER_ID).ifPresent(entry -> warnings.add(entry.name() + " (" + entry.source()
                 + ") is deprecated; write " + BrokerConfigKeys.NODE_ID));
         TieredStorageSettings.warning(config).ifPresent(warnings::add);

@@ -2,9 +2,7 @@ package dev.seedlog.base.config;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -61,17 +59,6 @@ public final class NodeSaslConfig {
                     + " OAUTHBEARER");
         }
         return login;
-    }
-
-    /** The warnings for the operator, one per line. */
-    List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
-        listeners.forEach((name, listener) -> {
-            if (listener.tokens() != null) {
-                warnings.addAll(listener.tokens().warnings(name));
-            }
-        });
-        return warnings;
     }
 
     /** The configuration of a listener; null if its clients do not log in. */

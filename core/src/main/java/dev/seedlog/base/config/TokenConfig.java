@@ -14,12 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param issuer {@code sasl.oauthbearer.expected.issuer}; null for any
  * @param audience {@code sasl.oauthbearer.expected.audience}: one of these; if empty, tokens must have none
  * @param allowsAnyAudience {@code sasl.oauthbearer.allow.unverified.audience}: an empty list accepts any audience
- * @param allowsAnyIssuer {@code sasl.oauthbearer.allow.unverified.issuer}: a missing issuer is intended
  * @param clockSkewSeconds {@code sasl.oauthbearer.clock.skew.seconds}
  * @param userClaim {@code sasl.oauthbearer.sub.claim.name}: the claim with the user's name
  */
 public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackoffMs, long retryBackoffMaxMs,
-        @Nullable String issuer, List<String> audience, boolean allowsAnyAudience, boolean allowsAnyIssuer,
+        @Nullable String issuer, List<String> audience, boolean allowsAnyAudience,
         int clockSkewSeconds, String userClaim) {
 
     /** Copies the audience. */
@@ -48,23 +47,32 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
                 config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER),
                 config.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
                 config.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE),
-                config.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER),
                 config.getInt(BrokerConfigKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
                 config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
     }
 
-    /** Kafka 4.4 does not start in these cases. Earlier releases do, so a node only warns. */
-    List<String> warnings(String listener) {
-        List<String> warnings = new ArrayList<>();
-        if (issuer == null && !allowsAnyIssuer) {
-            warnings.add("listener " + listener + " accepts tokens of any issuer; set "
-                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER + ", or "
-                    + BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER + "=true");
+    /**
+     * The warnings for a listener with SASL. Kafka 4.4 does not start in these cases, but earlier releases do. They do
+     * not depend on the JAAS file, which may not have been read yet.
+     */
+    static List<String> warnings(Config config, String listener) {
+        String mechanism = SaslMechanism.OAUTHBEARER.mechanismName();
+        if (!config.forListener(listener).getList(BrokerConfigKeys.SASL_ENABLED_MECHANISMS).contains(mechanism)) {
+            return List.of();
         }
-        if (audience.isEmpty() && !allowsAnyAudience) {
+        Config own = config.forMechanism(listener, mechanism);
+        List<String> warnings = new ArrayList<>();
+        if (own.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER) == null
+                && !own.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER)) {
+            warnings.add("listener " + listener + " accepts tokens of any issuer; set "
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER
+                    + ", or sasl.oauthbearer.allow.unverified.issuer=true");
+        }
+        if (own.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE).isEmpty()
+                && !own.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE)) {
             warnings.add("listener " + listener + " only accepts tokens without an audience; set "
-                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE + ", or "
-                    + BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE + "=true");
+                    + BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE
+                    + ", or sasl.oauthbearer.allow.unverified.audience=true");
         }
         return warnings;
     }

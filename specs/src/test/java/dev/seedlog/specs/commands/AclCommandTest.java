@@ -42,6 +42,12 @@ class AclCommandTest {
                     User:*     10.0.0.1  deny        all        topic     *     literal
                     User:bob   *         allow       write      topic     ord   prefixed
                     """, CommandRun.of(cluster, "acl list -u User:bob -t orders -o write").succeeds());
+            CommandRun.of(cluster, "acl create -u eve -o read -g ranges --host 10.1.0.0/16").succeeds();
+            awaitAcls(cluster, 9);
+            assertEquals("""
+                    PRINCIPAL  HOST         PERMISSION  OPERATION  RESOURCE  NAME    PATTERN
+                    User:eve   10.1.0.0/16  allow       read       group     ranges  literal
+                    """, CommandRun.of(cluster, "acl list -g ranges --host 10.1.2.3").succeeds());
         }
     }
 
@@ -77,7 +83,8 @@ class AclCommandTest {
                 "-u bob -o write -g billing", "a group has no operation 'write', only read, ",
                 "-u bob -o read -t ord*", "the * in 'ord*' is no wildcard",
                 "-u bob -o read -t * --prefixed", "the * in '*' is no wildcard",
-                "-u bob -o read -t orders --host db.example", "is no IP address")
+                "-u bob -o read -t orders --host db.example", "is no IP address",
+                "-u bob -o read -t orders --host 10.0.0.0/33", "is no IP address or range")
                 .forEach((options, error) -> CommandRun.against("localhost:1").run("acl create " + options)
                         .fails(ExitStatus.USAGE, error));
     }

@@ -47,9 +47,9 @@ class WireDifferentialTest {
 
     @Test
     void noTypeAndNoVersionIsLeftOut() {
-        assertEquals(272, ALL.size());
-        // All valid ones are 728; version 6 of InitProducerIdRequest is not stable.
-        assertEquals(727, ALL.stream().mapToInt(each -> each.versions().to() - each.versions().from() + 1).sum());
+        assertEquals(278, ALL.size());
+        // All valid ones are 744; version 6 of InitProducerIdRequest is not stable.
+        assertEquals(743, ALL.stream().mapToInt(each -> each.versions().to() - each.versions().from() + 1).sum());
     }
 
     @Tag("slow")

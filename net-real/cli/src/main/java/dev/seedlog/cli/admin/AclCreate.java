@@ -10,6 +10,7 @@ import dev.seedlog.client.admin.AclCalls;
 import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
+import dev.seedlog.metadata.AddressRange;
 import dev.seedlog.metadata.ResourceType;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,10 @@ final class AclCreate extends ClientCommand {
             throw CommandFailure.usage("the * in '" + resource.name() + "' is no wildcard; write * alone for all names,"
                     + " or a prefix without * and --prefixed");
         }
-        if (!acl.host().matches("\\*|[\\d.]+|.*:.*")) {
-            throw CommandFailure.usage("--host '" + acl.host() + "' is no IP address; brokers do not look up names");
+        if (AddressRange.isMeant(acl.host()) ? AddressRange.parse(acl.host()) == null
+                : !acl.host().matches("\\*|[\\d.]+|.*:.*")) {
+            throw CommandFailure
+                    .usage("--host '" + acl.host() + "' is no IP address or range; brokers do not look up names");
         }
         List<AclOperation> checked = requireNonNull(CHECKED.get(resource.type()));
         if (acl.operation() != AclBinding.ALL_OPERATIONS

@@ -8,6 +8,7 @@ import dev.seedlog.metadata.AclBinding;
 import dev.seedlog.metadata.AclFilter;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.AclResource;
+import dev.seedlog.metadata.AddressRange;
 import dev.seedlog.metadata.ResourceType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,7 +59,8 @@ final class AclOptions {
             completionCandidates = OperationNames.class, description = "Operations: ${COMPLETION-CANDIDATES}.")
     private List<String> operations = new ArrayList<>();
 
-    @Option(names = "--host", paramLabel = "IP", description = "The address of the client; repeatable.")
+    @Option(names = "--host", paramLabel = "IP",
+            description = "The address of the client, or a range such as 10.0.0.0/8; repeatable.")
     private List<String> hosts = new ArrayList<>();
 
     @Option(names = "--deny", description = "ACLs that deny. They win over those that allow.")
@@ -156,9 +158,14 @@ final class AclOptions {
         return (principals.isEmpty() || principals().contains(acl.principal())
                 || includesBroader && acl.principal().equals(ALL_USERS))
                 && (hosts.isEmpty() || hosts.contains(acl.host())
-                        || includesBroader && acl.host().equals(AclBinding.ALL_HOSTS))
+                        || includesBroader && coversAnyHost(acl))
                 && (!hasOperations() || codes.contains(acl.operation())
                         || includesBroader && !codes.isEmpty() && acl.operation() == AclBinding.ALL_OPERATIONS);
+    }
+
+    private boolean coversAnyHost(AclBinding acl) {
+        AddressRange range = AddressRange.parse(acl.host());
+        return acl.host().equals(AclBinding.ALL_HOSTS) || range != null && hosts.stream().anyMatch(range::contains);
     }
 
     private List<String> principals() {
