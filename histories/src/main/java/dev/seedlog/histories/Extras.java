@@ -42,6 +42,14 @@ public final class Extras {
     public static final String LOST = "lost?";
     /** The offsets that a transaction consumed for its group: {@code {key [first-offset next-offset]}}. */
     public static final String CONSUMED = "consumed";
+    /** The id of the broker that got a request of a share consumer. */
+    public static final String BROKER = "broker";
+    /** The number of the request's share session, among those of its member on its broker. */
+    public static final String SESSION = "session";
+    /** The most records that a share fetch may acquire, in the mode record_limit. */
+    public static final String MAX_RECORDS = "max-records";
+    /** The time by which a client that prefetches may have acquired records before the invocation. */
+    public static final String EARLY_MS = "early-ms";
     /** The {@link #ERROR} of a poll that failed with OFFSET_OUT_OF_RANGE. */
     public static final Keyword OFFSET_OUT_OF_RANGE = new Keyword("offset-out-of-range");
     /** The register of the operation, for histories with several registers. Each is checked alone. */

@@ -40,6 +40,8 @@ public record F(String name) {
     public static final F ENQUEUE = new F("enqueue");
     /** Removes a value from a queue: nothing, then {@link OpValue.Num}. */
     public static final F DEQUEUE = new F("dequeue");
+    /** Removes all values from a queue: nothing, then {@link OpValue.Numbers}. */
+    public static final F DRAIN = new F("drain");
     /** A member begins to join with the consumer protocol (KIP-848): {@link OpValue.Membership}. */
     public static final F GROUP_JOIN = new F("group-join");
     /** A heartbeat of that protocol, recorded only if it got no response: {@link OpValue.Membership}. */
@@ -56,6 +58,22 @@ public record F(String name) {
     public static final F RESET_OFFSETS = new F("reset-offsets");
     /** Deletes a group: {@link OpValue.Membership} without partitions. */
     public static final F DELETE_GROUP = new F("delete-group");
+
+    /** A member of a share group acquires records: {@link OpValue.Membership}, then {@link ShareValue.Deliveries}. */
+    public static final F SHARE_FETCH = new F("share-fetch");
+    /** A member acknowledges records of one partition: {@link ShareValue.Acks}. */
+    public static final F SHARE_ACK = new F("share-ack");
+    /** Requests the start offset and the lag of a share group: {@link ShareValue.Progress}. */
+    public static final F SHARE_OFFSETS = new F("share-offsets");
+    /** An administrator changes or deletes the start offsets of a share group: {@link OpValue.Offsets}. */
+    public static final F SHARE_RESET = new F("share-reset");
+    /**
+     * The share state of a partition may be loaded again: {@link OpValue.Bounds}, of which only the key is used. This
+     * completes when no former leader or share coordinator responds any more.
+     */
+    public static final F SHARE_RELOAD = new F("share-reload");
+    /** The settings of a share group for a partition, from the nemesis: {@link ShareValue.Profile}. */
+    public static final F SHARE_PROFILE = new F("share-profile");
 
     /** The first entry of a history that also has an end mark. The nemesis writes it, with a description of the run. */
     public static final F HISTORY_BEGIN = new F("history-begin");
@@ -78,7 +96,8 @@ public record F(String name) {
         for (F f : new F[] {SEND, POLL, TXN, ASSIGN, SUBSCRIBE, CRASH, DEBUG_TOPIC_PARTITIONS, LIST_OFFSETS,
             DELETE_RECORDS, READ, WRITE, CAS, ADD, ENQUEUE, DEQUEUE, GROUP_JOIN, GROUP_HEARTBEAT, GROUP_ASSIGN,
             GROUP_REVOKE, COMMIT, FETCH_COMMITTED, RESET_OFFSETS, DELETE_GROUP, HISTORY_BEGIN, HISTORY_END,
-            KEY_PROFILE, PRODUCER_PROFILE, BEYOND_BUDGET, VIOLATION, HEAL}) {
+            KEY_PROFILE, PRODUCER_PROFILE, BEYOND_BUDGET, VIOLATION, HEAL, DRAIN, SHARE_FETCH, SHARE_ACK,
+            SHARE_OFFSETS, SHARE_RESET, SHARE_RELOAD, SHARE_PROFILE}) {
             NAMED.put(f.name, f);
         }
     }

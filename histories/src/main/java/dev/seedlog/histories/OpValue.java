@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The argument or the result of an operation. */
 public sealed interface OpValue permits OpValue.Nil, OpValue.Num, OpValue.Cas, OpValue.Numbers, OpValue.NumberSet,
         OpValue.Mops, OpValue.Bounds, OpValue.Membership, OpValue.Offsets, OpValue.Free, KeyProfile, ProducerProfile,
-        Seen {
+        Seen, ShareValue {
 
     /** No value, or none yet. */
     OpValue NIL = new Nil();
@@ -34,7 +34,7 @@ public sealed interface OpValue permits OpValue.Nil, OpValue.Num, OpValue.Cas, O
     record Cas(long expected, long next) implements OpValue {
     }
 
-    /** Partitions, in their order. */
+    /** Partitions, or the values of a drained queue, in their order. */
     record Numbers(List<Long> values) implements OpValue {
 
         /** Copies the list. */

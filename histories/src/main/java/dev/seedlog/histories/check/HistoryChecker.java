@@ -9,6 +9,7 @@ import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Seen;
+import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.collection.QueueChecker;
@@ -17,6 +18,7 @@ import dev.seedlog.histories.group.GroupChecker;
 import dev.seedlog.histories.lists.ListAppendChecker;
 import dev.seedlog.histories.partitionlog.PartitionLogChecker;
 import dev.seedlog.histories.register.RegisterChecker;
+import dev.seedlog.histories.share.ShareChecker;
 import dev.seedlog.histories.transaction.TransactionChecker;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks a history with the checkers of all kinds of operations: partitions, groups, transactions, registers, sets,
+ * Checks a history with the checkers of all kinds of operations: partitions, groups, share groups, transactions, registers, sets,
  * queues and lists. Parts that no checker can decide are reported as undecided, never as valid.
  */
 public final class HistoryChecker implements OpSink {
@@ -36,6 +38,7 @@ public final class HistoryChecker implements OpSink {
     private final TransactionChecker transactions = new TransactionChecker();
     private final RegisterChecker registers = new RegisterChecker();
     private final GroupChecker groups = new GroupChecker();
+    private final ShareChecker shares = new ShareChecker();
     private final SetChecker sets = new SetChecker();
     private final QueueChecker queues = new QueueChecker();
     private final ListAppendChecker lists = new ListAppendChecker();
@@ -48,6 +51,9 @@ public final class HistoryChecker implements OpSink {
     @Override
     public void accept(Op op) {
         operations++;
+        if (op.value() instanceof ShareValue value) {
+            value.keys().forEach(key -> partitions.markShared(key.intValue()));
+        }
         if (op.isNemesis()) {
             if (op.value() instanceof Seen reported) {
                 seen.add(reported.anomaly(), Violation.NO_KEY, reported.what(), op.index());
@@ -57,7 +63,11 @@ public final class HistoryChecker implements OpSink {
             partitions.accept(op);
             transactions.accept(op);
             groups.accept(op);
+            shares.accept(op);
             return;
+        }
+        if (op.f().equals(F.DELETE_GROUP)) {
+            shares.accept(op);
         }
         if (op.type() == OpType.INFO) {
             // The last entry of a member may be of any function.
@@ -78,13 +88,17 @@ public final class HistoryChecker implements OpSink {
                     groups.accept(op);
                 }
             }
+            case "share-fetch", "share-ack", "share-offsets", "share-reset", "share-reload" -> {
+                kinds.add("share groups");
+                shares.accept(op);
+            }
             case "write", "cas" -> register(op);
             case "read" -> read(op);
             case "add" -> {
                 kinds.add("sets");
                 sets.accept(op);
             }
-            case "enqueue", "dequeue" -> {
+            case "enqueue", "dequeue", "drain" -> {
                 kinds.add("queues");
                 queues.accept(op);
             }
@@ -131,6 +145,9 @@ public final class HistoryChecker implements OpSink {
     public CheckResult finish() {
         List<String> undecided = new ArrayList<>(unjudged);
         List<Violations> found = new ArrayList<>(List.of(seen, partitions.summary(), transactions.summary()));
+        found.add(shares.summary(partitions::records));
+        shares.undrained().forEach(group -> undecided.add("share group " + group
+                + " has a partition without a final :share-offsets, so its last records are not judged"));
         RegisterChecker.Result ofRegisters = registers.finish();
         for (String name : ofRegisters.undecided()) {
             undecided.add("the search for an order of the operations was given up"

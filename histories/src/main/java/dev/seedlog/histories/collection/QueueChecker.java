@@ -14,7 +14,7 @@ import java.util.Map;
 /**
  * Checks a queue without an order: each value that is dequeued was enqueued, and each enqueued value is dequeued if the
  * queue was emptied at the end. The names are those of Jepsen's total-queue. A dequeue with an unknown outcome may have
- * removed any value.
+ * removed any value, and such a drain all of them.
  */
 public final class QueueChecker implements OpSink {
 
@@ -42,6 +42,7 @@ public final class QueueChecker implements OpSink {
     private final Map<Integer, Op> open = new HashMap<>();
     private long lastFoundEmpty = -1;
     private int indeterminate;
+    private boolean hasUnknownDrain;
     private int missing;
 
     @Override
@@ -82,16 +83,24 @@ public final class QueueChecker implements OpSink {
 
     private void dequeued(Op invoked, Op op) {
         if (op.type() == OpType.OK && op.value() instanceof OpValue.Num num) {
-            Element element = element(num.value());
-            element.taken++;
-            element.takenAt = op.index();
-            if (element.taken > element.asked && element.takenEarlyAt < 0) {
-                element.takenEarlyAt = op.index();
-            }
+            taken(element(num.value()), op);
+        } else if (op.type() == OpType.OK && op.value() instanceof OpValue.Numbers drained) {
+            drained.values().forEach(value -> taken(element(value), op));
+            lastFoundEmpty = Math.max(lastFoundEmpty, invoked.index());
+        } else if (op.f().equals(F.DRAIN)) {
+            hasUnknownDrain |= op.type() == OpType.INFO;
         } else if (op.type() == OpType.FAIL) {
             lastFoundEmpty = Math.max(lastFoundEmpty, invoked.index());
         } else if (op.type() == OpType.INFO) {
             indeterminate++;
+        }
+    }
+
+    private static void taken(Element element, Op op) {
+        element.taken++;
+        element.takenAt = op.index();
+        if (element.taken > element.asked && element.takenEarlyAt < 0) {
+            element.takenEarlyAt = op.index();
         }
     }
 
@@ -100,7 +109,7 @@ public final class QueueChecker implements OpSink {
         Violations violations = new Violations();
         elements.forEach((value, element) -> cameOut(value, element, violations));
         long gone = elements.values().stream().filter(this::isGone).count();
-        boolean surely = gone > indeterminate + open.size();
+        boolean surely = !hasUnknownDrain && gone > indeterminate + open.size();
         elements.forEach((value, element) -> {
             if (!isMissing(element)) {
                 return;

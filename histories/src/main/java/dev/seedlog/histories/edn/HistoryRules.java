@@ -6,6 +6,7 @@ import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.ShareValue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -167,7 +168,7 @@ final class HistoryRules {
         if (invoked instanceof OpValue.Mops question && completed instanceof OpValue.Mops response) {
             return responses(question.steps(), response.steps());
         }
-        if (invoked instanceof OpValue.Num || invoked instanceof OpValue.Cas) {
+        if (invoked instanceof OpValue.Num || invoked instanceof OpValue.Cas || invoked instanceof ShareValue.Acks) {
             return invoked.equals(completed);
         }
         if (invoked instanceof OpValue.Nil || type == OpType.OK) {

@@ -7,26 +7,31 @@ import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.ShareValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a history into files for other checkers: {@code partitions.edn} for Jepsen's Kafka workload, {@code lists.edn}
  * for Elle, and {@code register-NAME.edn}, {@code set.edn} and {@code queue.edn} for Knossos, which needs a file for
  * each register. Indexes are dense in each file. Entries of the nemesis go to the first file, except the begin and end
- * marks. Group operations go to no file.
+ * marks. Operations of consumer groups go to no file. Each share group becomes a queue in {@code queue-NAME.edn}
+ * ({@link QueueExport}).
  *
  * <p>A read without a key is of the register or of the set, and only its result shows which. Until then, it and all
  * later entries are buffered.
@@ -42,6 +47,8 @@ public final class HistorySplitter implements OpSink, Closeable {
     private final Map<Object, String> registers = new HashMap<>();
     private final Set<String> takenNames = new HashSet<>();
     private final Deque<Entry> held = new ArrayDeque<>();
+    /** The entries for the queues of share groups, which are written at the end. */
+    private final List<Op> ofQueues = new ArrayList<>();
     /** The open invocations, by process. */
     private final Map<Integer, Entry> open = new HashMap<>();
     /** The part of the last read or write of a register or a set. */
@@ -82,6 +89,9 @@ public final class HistorySplitter implements OpSink, Closeable {
 
     @Override
     public void accept(Op op) {
+        if (QueueExport.needs(op)) {
+            ofQueues.add(op);
+        }
         Entry entry = new Entry(op, partOf(op));
         if (op.type() == OpType.INVOKE) {
             open.put(op.process(), entry);
@@ -142,7 +152,7 @@ public final class HistorySplitter implements OpSink, Closeable {
             case "write", "cas" -> register(key);
             case "read" -> key == null ? null : register(key);
             case "add" -> SET;
-            case "enqueue", "dequeue" -> "queue";
+            case "enqueue", "dequeue", "drain" -> "queue";
             default -> NONE;
         };
     }
@@ -153,15 +163,15 @@ public final class HistorySplitter implements OpSink, Closeable {
     }
 
     private String register(@Nullable Object key) {
-        return key == null ? REGISTER : registers.computeIfAbsent(key, this::fileName);
+        return key == null ? REGISTER : registers.computeIfAbsent(key, unseen -> fileName(REGISTER, key));
     }
 
     /**
-     * The file name of a register. Characters other than letters, digits, dots and dashes become underscores. If two
+     * The file name of a register or a queue. Characters other than letters, digits, dots and dashes become underscores. If two
      * names were equal, also on a file system that ignores case, the later one gets a number.
      */
-    private String fileName(Object key) {
-        String name = REGISTER + "-" + key.toString().replaceAll("[^A-Za-z0-9.-]", "_");
+    private String fileName(String kind, Object key) {
+        String name = kind + "-" + key.toString().replaceAll("[^A-Za-z0-9.-]", "_");
         String unique = name;
         for (int number = 2; !takenNames.add(unique.toLowerCase(Locale.ROOT)); number++) {
             unique = name + "-" + number;
@@ -173,6 +183,8 @@ public final class HistorySplitter implements OpSink, Closeable {
     public void close() throws IOException {
         lastPartOfReads = lastPartOfReads == null ? REGISTER : lastPartOfReads;
         writeHeld();
+        ofQueues.stream().flatMap(op -> op.value() instanceof ShareValue value ? Stream.of(value.group()) : Stream.of())
+                .distinct().forEach(group -> QueueExport.write(group, ofQueues, part(fileName("queue", group))::write));
         for (Part part : parts.values()) {
             part.writer.close();
         }

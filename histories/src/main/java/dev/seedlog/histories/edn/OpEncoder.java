@@ -9,6 +9,7 @@ import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Polled;
 import dev.seedlog.histories.ProducerProfile;
 import dev.seedlog.histories.Seen;
+import dev.seedlog.histories.ShareValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -65,6 +66,8 @@ final class OpEncoder {
             return membership.keys() == null ? member : member.put("keys", membership.keys());
         } else if (value instanceof OpValue.Offsets offsets) {
             return offsets(offsets);
+        } else if (value instanceof ShareValue share) {
+            return ShareValues.encode(share);
         } else if (value instanceof KeyProfile profile) {
             return new Fields()
                     .put("key", profile.key())
@@ -147,17 +150,17 @@ final class OpEncoder {
     }
 
     /** Builds a map whose keys are keywords. */
-    private static final class Fields {
+    static final class Fields {
 
         private final Map<Keyword, Object> map = new LinkedHashMap<>();
 
-        private Fields put(String name, @Nullable Object value) {
+        Fields put(String name, @Nullable Object value) {
             map.put(new Keyword(name), value);
             return this;
         }
 
         /** Leaves out a negative number, which stands for an unknown one. */
-        private Fields putIfKnown(String name, long number) {
+        Fields putIfKnown(String name, long number) {
             return number < 0 ? this : put(name, number);
         }
     }

@@ -35,14 +35,19 @@ final class ValueDecoder {
             case "assign", "subscribe" -> value == null ? OpValue.NIL
                     : new OpValue.Numbers(Shape.keys(Shape.list(value, "the value"), "a key"));
             case "crash", "debug-topic-partitions" -> free(value);
-            case "list-offsets", "delete-records" -> bounds(value);
+            case "list-offsets", "delete-records", "share-reload" -> bounds(value);
             case "read" -> value == null ? OpValue.NIL : value instanceof Set<?> set
                     ? new OpValue.NumberSet(Shape.numbers(set, "a set's element")) : num(value);
             case "write", "add", "enqueue" -> num(value);
             case "dequeue" -> value == null ? OpValue.NIL : num(value);
+            case "drain" -> value == null ? OpValue.NIL
+                    : new OpValue.Numbers(Shape.numbers(Shape.list(value, "the value"), "a drained value"));
             case "cas" -> cas(value);
             case "group-join", "group-heartbeat", "group-assign", "group-revoke", "delete-group" -> membership(value);
-            case "commit", "fetch-committed", "reset-offsets" -> offsets(value);
+            case "commit", "fetch-committed", "reset-offsets", "share-reset" -> offsets(value);
+            case "share-fetch" -> ShareValues.hasRecords(value) ? ShareValues.deliveries(value) : membership(value);
+            case "share-ack" -> ShareValues.acks(value);
+            case "share-offsets" -> ShareValues.progress(value);
             default -> throw new BadShapeException(f.isKnown() ? "only the nemesis may say :" + f
                     : "the :f :" + f + " is unknown");
         };
@@ -54,6 +59,7 @@ final class ValueDecoder {
             case "history-begin", "history-end" -> num(value);
             case "key-profile" -> keyProfile(value);
             case "producer-profile" -> producerProfile(value);
+            case "share-profile" -> ShareValues.profile(value);
             case "violation" -> seen(value);
             default -> free(value);
         };

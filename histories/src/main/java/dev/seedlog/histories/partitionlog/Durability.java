@@ -74,6 +74,8 @@ final class Durability {
     void check() {
         if (to >= 0) {
             log.facts.tailMap(highestStart(lastIndex)).values().forEach(this::compareWithFinalReads);
+        } else if (log.isShared) {
+            return;
         } else if (!log.mayRemove()) {
             compareWithPolls();
         }

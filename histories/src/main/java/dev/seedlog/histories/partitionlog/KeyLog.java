@@ -15,6 +15,11 @@ final class KeyLog {
     KeyProfile profile = new KeyProfile(0, "", "", 0, KeyProfile.Cleanup.NONE, false, true, true);
     /** Whether acknowledged records may be lost. Only the final reads then show the content. */
     boolean mayLoseRecords;
+    /** Whether a share group reads it, so that records need not be polled. */
+    boolean isShared;
+    /** The highest log start offset that ListOffsets has returned, and the invocation of the last such request. */
+    long highestListedStart = -1;
+    long startListedFrom = -1;
     final Map<Long, Sent> values = new LinkedHashMap<>();
     /** The known records, by offset. */
     final TreeMap<Long, Fact> facts = new TreeMap<>();

@@ -62,6 +62,16 @@ public final class PartitionLogChecker implements OpSink {
         return violations;
     }
 
+    /** The records of a partition, after {@link #summary}. */
+    public KnownRecords records(int key) {
+        return new KnownRecords(log(key));
+    }
+
+    /** Marks a partition that a share group reads. Without final polls, its records need not be polled. */
+    public void markShared(int key) {
+        log(key).isShared = true;
+    }
+
     private KeyLog log(int key) {
         return logs.computeIfAbsent(key, unseen -> new KeyLog(unseen, beyondBudget, violations));
     }
@@ -140,6 +150,7 @@ public final class PartitionLogChecker implements OpSink {
         KeyLog log = log(send.key());
         Sent sent = log.value(send.value()).invokedAt < 0 ? send(invoked, send) : log.value(send.value());
         sent.endedAt = op.index();
+        sent.commitFrom = op.extras().number(Extras.COMMIT_FROM, -1);
         sent.once |= op.extras().number(Extras.ATTEMPTS, op.type() == OpType.INFO ? 2 : 1) <= 1;
         sent.outcome = switch (op.type()) {
             case OK -> Outcome.ACKNOWLEDGED;
@@ -159,6 +170,11 @@ public final class PartitionLogChecker implements OpSink {
     }
 
     private void listed(Op op, long invokedAt) {
+        if (op.type() == OpType.OK && op.value() instanceof OpValue.Bounds bounds && bounds.start() >= 0) {
+            KeyLog log = log(bounds.key());
+            log.highestListedStart = Math.max(log.highestListedStart, bounds.start());
+            log.startListedFrom = Math.max(log.startListedFrom, invokedAt);
+        }
         if (op.type() == OpType.OK && op.value() instanceof OpValue.Bounds bounds && bounds.end() >= 0) {
             KeyLog log = log(bounds.key());
             Map.Entry<Long, Long> reached = log.readableEnds.lowerEntry(invokedAt);

@@ -30,6 +30,7 @@ final class Sent {
     // The indexes of entries, or -1.
     long invokedAt = -1;
     long endedAt = -1;
+    long commitFrom = -1;
     long firstReadAt = -1;
     long lastReadAt = -1;
 

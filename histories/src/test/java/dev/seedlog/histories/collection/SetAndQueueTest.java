@@ -100,6 +100,15 @@ class SetAndQueueTest {
     }
 
     @Test
+    void aDrainEmptiesTheQueue() {
+        queue("", 0, "0 enqueue 1 -> 1", "0 enqueue 2 -> 2", "1 drain nil -> [2 1]");
+        queue("lost", 0, "0 enqueue 1 -> 1", "0 enqueue 2 -> 2", "1 drain nil -> [2]");
+        queue("", 1, "0 enqueue 1 -> 1", "1 invoke drain nil", "1 fail drain nil");
+        queue("", 2, "0 enqueue 1 -> 1", "0 enqueue 2 -> 2", "1 invoke drain nil", "1 info drain nil",
+                "2 drain nil -> []");
+    }
+
+    @Test
     void aValueIsDequeuedAfterItsEnqueue() {
         queue("unexpected", 0, "1 dequeue nil -> 1", "0 enqueue 1 -> 1");
         queue("", 0, "1 invoke dequeue nil", "0 invoke enqueue 1", "1 ok dequeue 1", "0 ok enqueue 1");

@@ -95,6 +95,28 @@ class HistorySplitterTest {
     }
 
     @Test
+    void aShareGroupBecomesAQueue() throws IOException {
+        String fetch = "1 share-fetch {:group \"g\", :member \"m\"} -> {:group \"g\", :member \"m\", :records ";
+        assertEquals(List.of("partitions.edn", "queue-g.edn"), split(
+                "0 send [[:send 0 7] [:send 0 8] [:send 1 7] [:send 2 7]]"
+                        + " -> [[:send 0 [0 7]] [:send 0 [1 8]] [:send 1 [0 7]] [:send 2 [0 7]]]",
+                fetch + "{0 [[1 8 1]]}}", fetch + "{1 [[0 7 1]]}} | :final? true"));
+        assertEquals("""
+                {:process 0, :type :invoke, :f :enqueue, :value 0, :index 0, :time 0, :record [0 7]}
+                {:process 1, :type :invoke, :f :enqueue, :value 1, :index 1, :time 0, :record [0 8]}
+                {:process 2, :type :invoke, :f :enqueue, :value 2, :index 2, :time 0, :record [1 7]}
+                {:process 0, :type :info, :f :enqueue, :value 0, :index 3, :time 10, :record [0 7]}
+                {:process 1, :type :ok, :f :enqueue, :value 1, :index 4, :time 10, :record [0 8]}
+                {:process 2, :type :ok, :f :enqueue, :value 2, :index 5, :time 10, :record [1 7]}
+                {:process 3, :type :invoke, :f :dequeue, :value nil, :index 6, :time 30}
+                {:process 3, :type :ok, :f :dequeue, :value 1, :index 7, :time 30, :record [0 8]}
+                {:process 4, :type :invoke, :f :drain, :value nil, :index 8, :time 50}
+                {:process 4, :type :ok, :f :drain, :value [2], :index 9, :time 50}
+                """, part("queue-g.edn"));
+        GoldenFilesTest.read(part("queue-g.edn"));
+    }
+
+    @Test
     void aCompletionIsInTheFileOfItsInvocation() throws IOException {
         assertEquals(List.of("lists.edn"), split("0 invoke txn [[:append :x 1]]", "0 fail txn nil"));
     }

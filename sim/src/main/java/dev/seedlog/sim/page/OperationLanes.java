@@ -6,6 +6,7 @@ import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.edn.HistoryWriter;
 import dev.seedlog.sim.report.Calls;
 import dev.seedlog.sim.report.HistoryNames;
@@ -100,6 +101,8 @@ public final class OperationLanes implements OpSink {
             addPartitions(membership.keys(), mark.about(Mark.group(membership.group())));
         } else if (op.value() instanceof OpValue.Offsets offsets) {
             addPartitions(offsets.keys(), mark.about(Mark.group(offsets.group())));
+        } else if (op.value() instanceof ShareValue share) {
+            addPartitions(share.keys(), mark.about(Mark.group(share.group())));
         }
         if (op.extras().get(Extras.GROUP) instanceof String group) {
             mark.about(Mark.group(group));

@@ -6,6 +6,7 @@ import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Polled;
+import dev.seedlog.histories.ShareValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,20 @@ public final class Calls {
             return name(bounds.key()) + (bounds.start() < 0 ? "" : ", start " + bounds.start())
                     + (bounds.end() < 0 ? "" : ", end " + bounds.end());
         }
+        if (value instanceof ShareValue share) {
+            return partitions(share.keys()) + details(share);
+        }
         return value instanceof OpValue.Numbers keys ? partitions(keys.values()) : plain(value);
+    }
+
+    private static String details(ShareValue value) {
+        if (value instanceof ShareValue.Deliveries fetched) {
+            return ", " + fetched.records().size() + " acquired by member " + fetched.member();
+        } else if (value instanceof ShareValue.Acks sent) {
+            return ", " + sent.acks().size() + " acknowledged by member " + sent.member();
+        }
+        return value instanceof ShareValue.Progress progress && progress.start() >= 0
+                ? ", start " + progress.start() + ", lag " + progress.lag() : "";
     }
 
     private static String plain(OpValue value) {

@@ -6,6 +6,7 @@ import dev.seedlog.histories.Finding;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Seen;
+import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.histories.check.HistoryChecker;
 import dev.seedlog.histories.edn.HistoryWriter;
@@ -100,6 +101,9 @@ public record Violation(String kind, Scope scope, String what, long fromNanos, l
     }
 
     private static @Nullable String groupOf(OpValue value) {
+        if (value instanceof ShareValue share) {
+            return share.group();
+        }
         return value instanceof OpValue.Offsets offsets ? offsets.group()
                 : value instanceof OpValue.Membership membership ? membership.group() : null;
     }

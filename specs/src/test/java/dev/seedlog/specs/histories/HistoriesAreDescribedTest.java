@@ -8,6 +8,7 @@ import dev.seedlog.histories.F;
 import dev.seedlog.histories.group.GroupAnomaly;
 import dev.seedlog.histories.partitionlog.Anomaly;
 import dev.seedlog.histories.register.RegisterChecker;
+import dev.seedlog.histories.share.ShareAnomaly;
 import dev.seedlog.histories.transaction.TransactionAnomaly;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -43,6 +44,7 @@ class HistoriesAreDescribedTest {
     void everyAnomalyHasItsRow() throws Exception {
         List<String> names = new ArrayList<>(constants(Anomaly.class, String.class));
         names.addAll(constants(GroupAnomaly.class, String.class));
+        names.addAll(constants(ShareAnomaly.class, String.class));
         names.addAll(constants(RegisterChecker.class, String.class));
         names.addAll(constants(TransactionAnomaly.class, String.class));
         assertTrue(names.size() > 20, names.toString());

@@ -1,0 +1,71 @@
+package dev.seedlog.histories.partitionlog;
+
+import dev.seedlog.histories.KeyProfile;
+import java.util.Collections;
+import java.util.NavigableSet;
+import org.jspecify.annotations.Nullable;
+
+/** The records of a partition, as far as its sends and polls show them at the end of a history. Times are indexes. */
+public final class KnownRecords {
+
+    private final KeyLog log;
+
+    /**
+     * The send of a value.
+     *
+     * @param endedAt its completion, or -1
+     * @param commitFrom the earliest request to commit it, or -1
+     */
+    public record Origin(long invokedAt, long endedAt, long commitFrom, boolean isRejected, boolean isAborted) {
+    }
+
+    KnownRecords(KeyLog log) {
+        this.log = log;
+    }
+
+    public KeyProfile profile() {
+        return log.profile;
+    }
+
+    /** The offsets of records that were acknowledged or read. None is certain if faults have exceeded the budget. */
+    public NavigableSet<Long> offsets() {
+        return log.mayLoseRecords ? Collections.emptyNavigableSet() : log.facts.navigableKeySet();
+    }
+
+    /** The value at an offset; null if it is unknown. */
+    public @Nullable Long valueAt(long offset) {
+        Fact fact = log.mayLoseRecords ? null : log.facts.get(offset);
+        return fact == null ? null : fact.sent.value;
+    }
+
+    /** The entry that first shows the record at an offset, or -1. */
+    public long learntAt(long offset) {
+        Fact fact = log.facts.get(offset);
+        return fact == null ? -1 : fact.learntAt;
+    }
+
+    /** The send of a value; null if it was never sent. */
+    public @Nullable Origin origin(long value) {
+        Sent sent = log.values.get(value);
+        return sent == null || sent.invokedAt < 0 ? null
+                : new Origin(sent.invokedAt, sent.endedAt, sent.commitFrom, sent.outcome == Sent.Outcome.REJECTED,
+                        sent.outcome == Sent.Outcome.ABORTED);
+    }
+
+    /** Whether retention or DeleteRecords may have removed an offset before an entry. */
+    public boolean mayBeDeleted(long offset, long index) {
+        long listedStart = log.startListedFrom > index ? log.highestListedStart : Long.MAX_VALUE;
+        return offset < Math.min(listedStart, log.durability.highestStart(index));
+    }
+
+    /** Whether compaction may have removed the record at an offset before an entry. */
+    public boolean mayBeCompacted(long offset, long index) {
+        Fact fact = log.facts.get(offset);
+        return log.profile.cleanup().compacts() && (fact == null || fact.keptUntil < index);
+    }
+
+    /** Whether any record may have been deleted or compacted. */
+    public boolean mayLackRecords() {
+        return log.mayRemove();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.seedlog.histories.share;
+
+import dev.seedlog.histories.OpType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation that took effect, or may have, between two entries.
+ *
+ * @param from the entry before which it had no effect
+ * @param to the entry after which it had none; {@link #NEVER} if its outcome is unknown
+ * @param fromNanos the time before which it had no effect
+ * @param endNanos the time of its completion, also of one with an unknown outcome
+ * @param member the member id, or empty
+ * @param broker the id of the broker that got it, or -1
+ * @param session its share session, if the client shows that
+ */
+record Call(long from, long to, long fromNanos, long endNanos, String member, long broker, @Nullable Session session) {
+
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** A share session. Its end releases all of its records, and the client may learn of that late or never. */
+    static final class Session {
+
+        /** The invocation of its last successful request. The session had not ended before that. */
+        long aliveAt = -1;
+    }
+
+    /** Whether its outcome is {@link OpType#OK}. */
+    boolean isOk() {
+        return to != NEVER;
+    }
+
+    /** Whether it had ended when the other one began. */
+    boolean precedes(Call other) {
+        return to < other.from;
+    }
+
+    /** Whether it may have had its effect between two entries. */
+    boolean overlaps(long start, long end) {
+        return from < end && to > start;
+    }
+
+    /** The moment of its completion. */
+    Call end() {
+        return new Call(to, to, endNanos, endNanos, member, broker, session);
+    }
+}

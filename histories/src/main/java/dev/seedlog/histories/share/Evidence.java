@@ -1,0 +1,79 @@
+package dev.seedlog.histories.share;
+
+import dev.seedlog.histories.ShareValue;
+import dev.seedlog.histories.Violations;
+import dev.seedlog.histories.partitionlog.KnownRecords;
+import dev.seedlog.histories.share.SharePartition.Delivered;
+import dev.seedlog.histories.share.SharePartition.RecordLife;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a history shows about a share partition, and the questions that several checks ask. A "may" is true unless
+ * the history rules it out.
+ *
+ * @param times the times of some entries, by index
+ */
+record Evidence(SharePartition partition, KnownRecords log, Reloads reloads, NavigableMap<Long, Long> times,
+        Violations violations) {
+
+    ShareValue.Profile profile() {
+        return partition.profile;
+    }
+
+    long lockNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(profile().lockMs());
+    }
+
+    void report(String anomaly, long offset, String what, Long... entries) {
+        violations.add(anomaly, profile().key(), offset, "group " + profile().group() + ": " + what, entries);
+    }
+
+    /** Whether two operations certainly met the same locks and delivery counts. */
+    boolean isSameState(Call one, Call other) {
+        return !reloads.maySeparate(one, other) && !partition.mayBeReset(one, other);
+    }
+
+    /** Whether an operation must see what was persisted before an earlier one ended. */
+    boolean mustSee(Call later, Call earlier) {
+        return earlier.precedes(later) && !partition.mayBeReset(earlier, later)
+                && (log.profile().replicas() == 1 || !reloads.mayBeStale(later, earlier));
+    }
+
+    /** Whether a record may have been accepted, rejected, archived or removed between two entries. */
+    boolean mayBeFinished(long offset, long since, long until) {
+        return partition.at(offset).acks().stream()
+                .anyMatch(ack -> ack.type().finishes() && ack.call().overlaps(since, until))
+                || mayBeDropped(offset, since, until);
+    }
+
+    /** Whether the start offset may have passed a record that no member has accepted or rejected. */
+    boolean mayBeDropped(long offset, long since, long until) {
+        KnownRecords.Origin origin = originOf(offset);
+        return log.mayBeDeleted(offset, until) || log.mayBeCompacted(offset, until)
+                || origin != null && origin.isAborted() && profile().readCommitted()
+                || mayBeAtLimit(partition.at(offset), origin == null ? -1 : origin.invokedAt(), since, until);
+    }
+
+    private KnownRecords.@Nullable Origin originOf(long offset) {
+        RecordLife life = partition.at(offset);
+        Long value = life.deliveries().isEmpty() ? log.valueAt(offset) : (Long) life.deliveries().get(0).value();
+        return value == null ? null : log.origin(value);
+    }
+
+    /**
+     * A lost fetch may arrive at any time. Without a bound, a few of them would excuse the loss of all later records.
+     * So one counts only if its client gave up less than a lock's duration before the record was sent.
+     */
+    private boolean mayBeAtLimit(RecordLife life, long sentAt, long since, long until) {
+        Map.Entry<Long, Long> sent = times.floorEntry(sentAt);
+        long oldestNanos = sent == null ? Long.MIN_VALUE : sent.getValue() - lockNanos();
+        int seen = life.deliveries().stream().filter(delivery -> delivery.call().overlaps(since, until))
+                .mapToInt(Delivered::count).max().orElse(0);
+        int missing = Math.max(0, profile().deliveryLimit() - seen);
+        return partition.lostFetches.stream().filter(fetch -> fetch.from() < until && fetch.endNanos() >= oldestNanos)
+                .limit(missing).count() == missing;
+    }
+}

@@ -1,0 +1,207 @@
+package dev.seedlog.histories.share;
+
+import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.F;
+import dev.seedlog.histories.Op;
+import dev.seedlog.histories.OpSink;
+import dev.seedlog.histories.OpType;
+import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.ShareValue;
+import dev.seedlog.histories.UnjudgeableHistoryException;
+import dev.seedlog.histories.Violation;
+import dev.seedlog.histories.Violations;
+import dev.seedlog.histories.partitionlog.KnownRecords;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/**
+ * Finds each {@link ShareAnomaly} in the operations of share groups (KIP-932).
+ *
+ * <p>A client sees little of a share partition. A lock expires without notice, a lost response has still raised
+ * delivery counts, and a new leader forgets all locks. So each operation becomes a {@link Call}, the time in which it
+ * may have had its effect, and a check reports only what no order of these effects explains. For example, two
+ * deliveries of a record within one lock's duration are an anomaly only if all of this holds:
+ * <ul>
+ * <li>the first member sent no release before the second response;
+ * <li>a later response shows that its session was still open;
+ * <li>no reload and no reset can lie between them.
+ * </ul>
+ *
+ * <p>Later entries can explain earlier ones, so the checks run at the end. Operations after the faults have exceeded
+ * their budget are ignored.
+ */
+public final class ShareChecker implements OpSink {
+
+    private final Violations violations = new Violations();
+    private final Map<String, Group> groups = new TreeMap<>();
+    private final Map<Integer, Op> open = new TreeMap<>();
+    private final Map<List<Object>, Call.Session> sessions = new HashMap<>();
+    private final Map<Integer, List<Call>> reloads = new HashMap<>();
+    /** The times of the entries that this checker got, by index. */
+    private final TreeMap<Long, Long> times = new TreeMap<>();
+    /** The first of these entries at each time. */
+    private final TreeMap<Long, Long> indexes = new TreeMap<>();
+    private final List<String> undrained = new ArrayList<>();
+    private long firstFaultAt = Call.NEVER;
+    private boolean beyondBudget;
+
+    /** The partitions of a group, and the operations that concern all of them. */
+    private record Group(Map<Integer, SharePartition> partitions, List<Call> lostFetches, List<Call> deletions) {
+    }
+
+    @Override
+    public void accept(Op op) {
+        if (beyondBudget) {
+            return;
+        }
+        times.put(op.index(), op.timeNanos());
+        indexes.putIfAbsent(op.timeNanos(), op.index());
+        if (op.isNemesis()) {
+            nemesis(op);
+        } else if (op.type() == OpType.INVOKE) {
+            open.put(op.process(), op);
+        } else {
+            Op invoked = open.remove(op.process());
+            if (invoked != null && op.type() != OpType.FAIL) {
+                complete(invoked, op);
+            }
+        }
+    }
+
+    private void nemesis(Op op) {
+        if (op.value() instanceof ShareValue.Profile profile) {
+            if (group(profile.group()).partitions.putIfAbsent(profile.key(), new SharePartition(profile)) != null) {
+                throw new UnjudgeableHistoryException(op.index(), "group " + profile.group() + " has used key "
+                        + profile.key() + " before this :share-profile, so its settings are ambiguous");
+            }
+        } else if (op.f().equals(F.BEYOND_BUDGET)) {
+            beyondBudget = true;
+        } else if (!op.f().isKnown()) {
+            firstFaultAt = Math.min(firstFaultAt, op.index());
+        }
+    }
+
+    private Group group(String name) {
+        return groups.computeIfAbsent(name, unseen -> new Group(new TreeMap<>(), new ArrayList<>(), new ArrayList<>()));
+    }
+
+    private SharePartition partition(String group, int key) {
+        return group(group).partitions.computeIfAbsent(key,
+                unseen -> new SharePartition(ShareValue.Profile.defaults(group, key)));
+    }
+
+    /** Adds an operation that did not fail. */
+    private void complete(Op invoked, Op op) {
+        OpValue value = op.type() == OpType.OK ? op.value() : invoked.value();
+        if (value instanceof ShareValue.Deliveries fetched && op.type() == OpType.OK) {
+            fetched(fetched, call(invoked, op, fetched.member()), number(invoked, op, Extras.MAX_RECORDS));
+        } else if (value instanceof ShareValue.Acks sent) {
+            Call call = call(invoked, op, sent.member());
+            sent.acks().forEach(ack -> partition(sent.group(), sent.key()).add(ack.offset()).acks()
+                    .add(new SharePartition.Acked(call, ack.type())));
+        } else if (value instanceof ShareValue.Progress progress && op.type() == OpType.OK) {
+            partition(progress.group(), progress.key()).starts.add(new SharePartition.Start(call(invoked, op, ""),
+                    progress.start(), progress.lag(), op.extras().flag(Extras.FINAL)));
+        } else if (value instanceof OpValue.Offsets reset) {
+            List<Long> offsets = reset.offsets();
+            for (int i = 0; i < reset.keys().size(); i++) {
+                partition(reset.group(), reset.keys().get(i).intValue()).resets
+                        .add(new SharePartition.Reset(call(invoked, op, ""), offsets == null ? -1 : offsets.get(i)));
+            }
+        } else if (value instanceof OpValue.Bounds reloaded) {
+            reloads.computeIfAbsent(reloaded.key(), unseen -> new ArrayList<>()).add(call(invoked, op, ""));
+        } else if (value instanceof OpValue.Membership asked) {
+            withoutResult(asked, invoked.f(), call(invoked, op, asked.member()));
+        }
+    }
+
+    private void withoutResult(OpValue.Membership asked, F f, Call call) {
+        List<Long> keys = asked.keys();
+        if (f.equals(F.DELETE_GROUP)) {
+            group(asked.group()).deletions.add(call);
+        } else if (!call.isOk() && keys == null) {
+            group(asked.group()).lostFetches.add(call);
+        } else if (!call.isOk() && keys != null) {
+            keys.forEach(key -> partition(asked.group(), key.intValue()).lostFetches.add(call));
+        }
+    }
+
+    private void fetched(ShareValue.Deliveries fetched, Call call, long maxRecords) {
+        if (maxRecords >= 0 && fetched.records().size() > maxRecords) {
+            violations.add(ShareAnomaly.TOO_MANY_RECORDS, Violation.NO_KEY, "group " + fetched.group() + ": a fetch of "
+                    + maxRecords + " records acquired " + fetched.records().size(), call.to());
+        }
+        fetched.records().forEach(record -> partition(fetched.group(), record.key()).add(record.offset()).deliveries()
+                .add(new SharePartition.Delivered(call, record.value(), record.count())));
+    }
+
+    private Call call(Op invoked, Op op, String member) {
+        long earlyMs = number(invoked, op, Extras.EARLY_MS);
+        long fromNanos = invoked.timeNanos() - TimeUnit.MILLISECONDS.toNanos(Math.max(0, earlyMs));
+        Map.Entry<Long, Long> before = indexes.lowerEntry(fromNanos);
+        long from = earlyMs <= 0 ? invoked.index() : before == null ? -1 : before.getValue();
+        long broker = number(invoked, op, Extras.BROKER);
+        long sessionNumber = number(invoked, op, Extras.SESSION);
+        Call.Session session = sessionNumber < 0 ? null
+                : sessions.computeIfAbsent(List.of(member, broker, sessionNumber), unseen -> new Call.Session());
+        boolean isOk = op.type() == OpType.OK;
+        if (session != null && isOk) {
+            session.aliveAt = Math.max(session.aliveAt, from);
+        }
+        return new Call(from, isOk ? op.index() : Call.NEVER, fromNanos, op.timeNanos(), member, broker, session);
+    }
+
+    /** An extra of either entry of an operation, or -1. */
+    private static long number(Op invoked, Op op, String name) {
+        return op.extras().number(name, invoked.extras().number(name, -1));
+    }
+
+    /**
+     * Ends the history and returns the violations.
+     *
+     * @param logs the records of each partition, by key
+     */
+    public Violations summary(IntFunction<KnownRecords> logs) {
+        open.values().forEach(invoked -> complete(invoked, invoked));
+        groups.forEach((name, group) -> {
+            boolean isDrained = true;
+            for (SharePartition partition : group.partitions.values()) {
+                partition.lostFetches.addAll(group.lostFetches);
+                group.deletions.forEach(deletion -> partition.resets.add(new SharePartition.Reset(deletion, -1)));
+                partition.resets.sort(Comparator.comparingLong(reset -> reset.call().to()));
+                isDrained &= check(new Evidence(partition, logs.apply(partition.profile.key()),
+                        reloadsOf(partition.profile), times, violations));
+            }
+            if (!isDrained && !beyondBudget) {
+                undrained.add(name);
+            }
+        });
+        return violations;
+    }
+
+    /** The groups with a partition whose end {@link #summary} could not check, for lack of a final :share-offsets. */
+    public List<String> undrained() {
+        return List.copyOf(undrained);
+    }
+
+    private Reloads reloadsOf(ShareValue.Profile profile) {
+        Reloads windows = new Reloads();
+        reloads.getOrDefault(profile.key(), List.of()).forEach(reload -> windows.add(reload.from(), reload.to()));
+        if (!profile.reloadsRecorded() && firstFaultAt != Call.NEVER) {
+            windows.add(firstFaultAt, Call.NEVER);
+        }
+        return windows;
+    }
+
+    private static boolean check(Evidence evidence) {
+        new ContentCheck(evidence).check();
+        evidence.partition().records.forEach((offset, life) -> new DeliveryCheck(evidence, offset, life).check());
+        return new ProgressCheck(evidence).check();
+    }
+}
