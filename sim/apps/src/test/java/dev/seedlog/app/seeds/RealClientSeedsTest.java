@@ -1,5 +1,6 @@
 package dev.seedlog.app.seeds;
 
+import dev.seedlog.sim.draw.Fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -56,6 +57,7 @@ class RealClientSeedsTest {
         assumeTrue(isClassic || ClientBuilder.hasConsumerProtocol());
         Plan plan = Stream.iterate(1L, seed -> seed + 1).map(SwarmDraw::draw)
                 .filter(drawn -> drawn.topology().isSole() && OptionalClient.of(drawn).isEmpty())
+                .filter(drawn -> drawn.faults().stream().noneMatch(RealClientSeedsTest::fencesTheBroker))
                 .map(RealClientSeedsTest::shortened)
                 .filter(drawn -> drawn.workload().clients().size() == RealClient.KINDS.size())
                 .filter(drawn -> hasOneProtocol(drawn, isClassic)).findFirst()
@@ -102,6 +104,14 @@ class RealClientSeedsTest {
     private static Plan draw(long seed) {
         Plan plan = SwarmDraw.draw(seed);
         return ClientBuilder.hasConsumerProtocol() ? plan : withClassicPipelines(plan);
+    }
+
+    /**
+     * While a sole broker is fenced, it responds to fetches for partitions without a leader. Kafka's consumer repeats
+     * them without a backoff (seed 23 in {@code specs/regressions/kafka-clients}).
+     */
+    private static boolean fencesTheBroker(Fault fault) {
+        return fault instanceof Fault.RarePath path && path.id().equals("broker.heartbeat.late");
     }
 
     private static boolean hasOneProtocol(Plan plan, boolean isClassic) {
