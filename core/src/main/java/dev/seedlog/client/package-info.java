@@ -7,7 +7,7 @@
  * They address topics by id: records for a deleted topic never reach a new topic of the same name.
  *
  * <p>This package has the connections and the metadata. The clients are in {@code produce}, {@code fetch}, {@code
- * group}, {@code txn} and {@code admin}.
+ * group}, {@code share}, {@code txn} and {@code admin}.
  */
 @NullMarked
 package dev.seedlog.client;

@@ -1,0 +1,44 @@
+package dev.seedlog.client.share;
+
+/** The lock on one delivery of a record. It may be kept beyond the turn, unlike the bytes of the record. */
+public final class AcquiredRecord {
+
+    private final ShareSession session;
+    private final AssignedPartition partition;
+    private final long offset;
+    private final int deliveryCount;
+    private boolean isSettled;
+
+    AcquiredRecord(ShareSession session, AssignedPartition partition, long offset, int deliveryCount) {
+        this.session = session;
+        this.partition = partition;
+        this.offset = offset;
+        this.deliveryCount = deliveryCount;
+    }
+
+    public AssignedPartition partition() {
+        return partition;
+    }
+
+    public long offset() {
+        return offset;
+    }
+
+    /** The number of this delivery, from 1. */
+    public int deliveryCount() {
+        return deliveryCount;
+    }
+
+    /**
+     * Adds an acknowledgement to the next request. It replaces a renewal that was not sent yet.
+     *
+     * @return false if the record was accepted, released or rejected before, or if its session has ended
+     */
+    public boolean acknowledge(AcknowledgeType type) {
+        if (isSettled || !session.acknowledge(partition, offset, type)) {
+            return false;
+        }
+        isSettled = type != AcknowledgeType.RENEW;
+        return true;
+    }
+}
