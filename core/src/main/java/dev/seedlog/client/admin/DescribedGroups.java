@@ -2,6 +2,7 @@ package dev.seedlog.client.admin;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.GroupCalls.Client;
 import dev.seedlog.client.admin.GroupCalls.Group;
 import dev.seedlog.client.admin.GroupCalls.Member;
 import dev.seedlog.client.group.ConsumerProtocol;
@@ -29,7 +30,7 @@ final class DescribedGroups {
         boolean consumers = ConsumerProtocol.TYPE.equals(group.protocolType());
         return new Group(group.groupId(), "classic", group.groupState(), group.protocolData(), null, null,
                 sorted(group.members().stream().map(member -> new Member(member.memberId(), member.groupInstanceId(),
-                        member.clientId(), member.clientHost(), null,
+                        new Client(member.clientId(), member.clientHost()), null,
                         consumers ? assignment(member.memberAssignment()) : List.of(), null, null, null))));
     }
 
@@ -54,7 +55,7 @@ final class DescribedGroups {
             case 1 -> "consumer";
             default -> null;
         };
-        return new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
+        return new Member(member.memberId(), member.instanceId(), new Client(member.clientId(), member.clientHost()),
                 member.memberEpoch(), partitions(member.assignment()), null, partitions(member.targetAssignment()),
                 protocol);
     }
@@ -81,7 +82,7 @@ final class DescribedGroups {
 
     private static Member member(StreamsGroupDescribeResponse.Member member, Map<String, List<String>> sources) {
         var tasks = member.assignment();
-        return new Member(member.memberId(), member.instanceId(), member.clientId(), member.clientHost(),
+        return new Member(member.memberId(), member.instanceId(), new Client(member.clientId(), member.clientHost()),
                 member.memberEpoch(), inputs(tasks.activeTasks(), sources),
                 new GroupCalls.Tasks(names(tasks.activeTasks().stream()),
                         names(Stream.concat(tasks.standbyTasks().stream(), tasks.warmupTasks().stream()))),

@@ -61,8 +61,6 @@ public final class GroupCalls {
      *
      * @param memberId the member id
      * @param instanceId the id of a static member (KIP-345), or null
-     * @param clientId the member's client id
-     * @param host the address that it connected from
      * @param epoch its member epoch; null in a classic group
      * @param assignment its partitions. In a streams group, these are the inputs of its active tasks. Some of them do
      *        not exist if the sources of a subtopology have different partition counts.
@@ -70,9 +68,18 @@ public final class GroupCalls {
      * @param target the partitions that it will have after the reconciliation; null if the group has no targets
      * @param protocol the group protocol that it uses; null unless the group is a consumer group, which can mix two
      */
-    public record Member(String memberId, @Nullable String instanceId, String clientId, String host,
+    public record Member(String memberId, @Nullable String instanceId, Client client,
             @Nullable Integer epoch, List<TopicPartition> assignment, @Nullable Tasks tasks,
             @Nullable List<TopicPartition> target, @Nullable String protocol) {
+    }
+
+    /**
+     * The client of a member.
+     *
+     * @param id its {@code client.id}
+     * @param host the address that it connected from
+     */
+    public record Client(String id, String host) {
     }
 
     /**

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks a history with the checkers of all kinds of operations: partitions, groups, share groups, transactions, registers, sets,
- * queues and lists. Parts that no checker can decide are reported as undecided, never as valid.
+ * Checks a history with the checkers of all kinds of operations: partitions, groups, share groups, transactions,
+ * registers, sets, queues and lists. Parts that no checker can decide are reported as undecided, never as valid.
  */
 public final class HistoryChecker implements OpSink {
 

@@ -167,8 +167,8 @@ public final class HistorySplitter implements OpSink, Closeable {
     }
 
     /**
-     * The file name of a register or a queue. Characters other than letters, digits, dots and dashes become underscores. If two
-     * names were equal, also on a file system that ignores case, the later one gets a number.
+     * The file name of a register or a queue. Characters other than letters, digits, dots and dashes become
+     * underscores. If two names were equal, also on a file system that ignores case, the later one gets a number.
      */
     private String fileName(String kind, Object key) {
         String name = kind + "-" + key.toString().replaceAll("[^A-Za-z0-9.-]", "_");

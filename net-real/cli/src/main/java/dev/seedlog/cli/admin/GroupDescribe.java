@@ -110,8 +110,8 @@ final class GroupDescribe extends ClientCommand {
     private static @Nullable Object[] row(GroupCalls.Member member, EndOffsets ends) {
         GroupCalls.Tasks tasks = member.tasks();
         List<TopicPartition> target = member.target();
-        return new @Nullable Object[] {member.memberId(), member.instanceId(), Cell.noneIfEmpty(member.clientId()),
-            member.host().replaceFirst("^/", ""), member.assignment().stream().filter(ends::exists).count(),
+        return new @Nullable Object[] {member.memberId(), member.instanceId(), Cell.noneIfEmpty(member.client().id()),
+            member.client().host().replaceFirst("^/", ""), member.assignment().stream().filter(ends::exists).count(),
             target == null ? null : target.stream().filter(ends::exists).count(), member.epoch(), member.protocol(),
             tasks == null ? null : tasks.active(), tasks == null ? null : tasks.standby()};
     }
