@@ -78,7 +78,7 @@ class KafkasToolsReadOurDirectoryTest {
             List<String> logs = SegmentDump.files(partition).stream().filter(file -> file.endsWith(".log")).toList();
             all.append(check(partition, logs, "--transaction-log-decoder").output());
         }
-        for (String part : List.of("\"transactionalId\":\"transfers\"", "\"transactionStatus\":4", "\"topic\":")) {
+        for (String part : List.of("\"transactionalId\":\"transfers\"", "\"CompleteCommit\"", "\"topic\":")) {
             assertTrue(all.toString().contains(part), part + " in " + all);
         }
     }

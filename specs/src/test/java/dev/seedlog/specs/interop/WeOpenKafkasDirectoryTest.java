@@ -73,7 +73,7 @@ class WeOpenKafkasDirectoryTest {
         var before = directory.contents();
         try (ForkedJvm seedlog = directory.runSeedlog()) {
             assertEquals(2, seedlog.awaitStatus(), seedlog.output());
-            assertTrue(seedlog.output().contains("share.version=1"), seedlog.output());
+            assertTrue(seedlog.output().contains("share.version=2"), seedlog.output());
         }
         assertEquals(before, directory.contents());
     }
