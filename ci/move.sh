@@ -35,7 +35,6 @@ prepare_other() {
         local -a jvm=("${jdk}java" "${NODE_KAFKA_OPTIONS[@]}" -cp "$(<"$work/classpath")"
             -Dorg.slf4j.simpleLogger.{logFile=System.out,showDateTime=true,dateTimeFormat=HH:mm:ss.SSS})
         other_format=("${jvm[@]}" kafka.tools.StorageTool format) other_start=("${jvm[@]}" kafka.Kafka)
-        [[ $version == 3.* || $version == 4.0.* ]] || other_format+=(--feature share.version=0)
     else
         local checkout=target/move/checkout-$version
         [[ -d $checkout ]] || git clone --quiet --shared --no-checkout . "$checkout"

@@ -16,6 +16,8 @@ public enum HeapShare {
     SEGMENTS(4, Kind.OWN),
     /** Groups with their members and offsets. */
     GROUPS(8, Kind.LENT),
+    /** The states of share partitions at their coordinators. */
+    SHARE_STATES(2, Kind.LENT),
     /** Transactional ids. */
     TRANSACTIONS(4, Kind.LENT),
     /** The producer ids in all partitions. */
@@ -29,7 +31,7 @@ public enum HeapShare {
     /** The parts that are being uploaded or verified. */
     UPLOADS(2, Kind.OWN),
     /** The connections and requests of the controller listeners. */
-    CONTROLLER_CLIENTS(8, Kind.OWN),
+    CONTROLLER_CLIENTS(6, Kind.OWN),
     /** The reserve for the connections and requests of other nodes, which clients cannot take. */
     NODES(5, Kind.OWN),
     /** The connections, requests and fetch sessions of clients, if no other share has room to lend. */
@@ -39,7 +41,7 @@ public enum HeapShare {
     /** The keys of the logs that are being compacted. */
     CLEANER_KEYS(4, Kind.DIRECT),
     /** The responses that followers are receiving. */
-    FOLLOWERS(5, Kind.DIRECT),
+    FOLLOWERS(7, Kind.DIRECT),
     /** The free buffers that wait for the next frame or send. */
     POOLS(4, Kind.DIRECT),
     /** The records that are too large for their shard's parts of the other shares. The shards do not divide it. */
@@ -86,7 +88,7 @@ public enum HeapShare {
     /**
      * The memory of clients. They borrow what stored state leaves unused, because an eviction can return it at once.
      *
-     * @param stateBytes the size of the replicas, groups, transactional ids and producer ids in this heap
+     * @param stateBytes the size of the replicas, groups, share states, transactional ids and producer ids in this heap
      */
     public static long clientBytes(long heapBytes, long stateBytes) {
         return Math.min(maxClientBytes(heapBytes), bytesBesideState(heapBytes, stateBytes));

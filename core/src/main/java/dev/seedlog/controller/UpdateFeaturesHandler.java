@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * the type of the change and dry runs, version 2 has one error for all. The level must be supported by this controller
  * and by every registered node. {@code kraft.version} belongs to the quorum and cannot be changed here.
  *
- * <p>{@code kafka-features upgrade --release-version} names all features of a release. Those that are not implemented
- * keep their level then, and so does {@code kraft.version}.
+ * <p>{@code kafka-features upgrade --release-version} names all features of a release. {@code kraft.version}
+ * keeps its level then.
  */
 public final class UpdateFeaturesHandler {
 
@@ -49,9 +49,6 @@ public final class UpdateFeaturesHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpdateFeaturesHandler.class);
     private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
-    /** The features of Apache Kafka's releases that may be missing here. */
-    private static final List<String> OPTIONAL = List.of(SupportedFeatures.KRAFT,
-            SupportedFeatures.SHARE);
 
     /** The allowed kinds of change, with their numbers in the request. */
     private enum Kind {
@@ -102,10 +99,8 @@ public final class UpdateFeaturesHandler {
         return request.validateOnly() ? Decision.read(response) : Decision.atomic(records, response);
     }
 
-    private boolean isLeftOut(FeatureUpdateKey update) {
-        return Kind.of(update) == Kind.UPGRADE && OPTIONAL.contains(update.feature())
-                && (update.feature().equals(SupportedFeatures.KRAFT)
-                        || !supported.ranges().containsKey(update.feature()));
+    private static boolean isLeftOut(FeatureUpdateKey update) {
+        return Kind.of(update) == Kind.UPGRADE && update.feature().equals(SupportedFeatures.KRAFT);
     }
 
     private void change(FeatureUpdateKey update, List<MetadataRecord> records) {

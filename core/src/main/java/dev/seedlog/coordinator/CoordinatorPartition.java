@@ -50,6 +50,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     private final MachineHost<T> host;
     private final CoordinatorLog<T> log;
     private final CoordinatorLoader<T> loader;
+    private final LogPruner pruner;
     private final Timer loading;
     private final Timer deletionRetry;
     private final Supplier<MetadataImage> metadata;
@@ -69,6 +70,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         this.env = env;
         this.log = log;
         this.loader = loader;
+        this.pruner = new LogPruner(leader);
         this.commitTimeoutNanos = commitTimeoutNanos;
         host = new MachineHost<>(machine, log, MachineRejections.COORDINATOR, env.clock(), env.timers(),
                 env.faults(), failures, MAX_PENDING_RESPONSES);
@@ -192,6 +194,16 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
             throw InvariantViolation.interrupted("the end of a transaction in " + leader.log().partition(), e);
         }
         submit(deciding -> at -> Decision.read(ErrorCode.NONE), reply);
+    }
+
+    /** Deletes the start of the log. {@code firstNeededOffset} reads the offset below which no record counts. */
+    void prune(Function<M, Command<T, Long>> firstNeededOffset) {
+        // The next round tries again after a rejection.
+        submit(firstNeededOffset, Reply.of(pruner::prune, rejection -> {}));
+    }
+
+    long logStartOffset() {
+        return leader.log().logStartOffset();
     }
 
     void highWatermarkMoved() {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the coordinators on an internal topic. Each partition that this shard leads has its own machine. As in Kafka,
- * the hash of a key (a group or transactional id) selects the partition.
+ * the hash of a key (a group, a transactional id or a share partition) selects the partition.
  *
  * @param <T> the machine's records
  * @param <M> the machine
@@ -155,6 +156,20 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     public <A> void submitToAll(Function<M, Command<T, A>> command, Supplier<Reply<A>> replies) {
         // An append can fail, which ends coordinators.
         List.copyOf(led.values()).forEach(partition -> partition.submit(command, replies.get()));
+    }
+
+    /**
+     * Deletes the records that snapshots had replaced at the last call. It is for a topic that is not compacted.
+     *
+     * @param firstNeededOffset reads the offset below which a machine needs no record
+     */
+    public void prune(Function<M, Command<T, Long>> firstNeededOffset) {
+        List.copyOf(led.values()).forEach(partition -> partition.prune(firstNeededOffset));
+    }
+
+    /** Passes the number and the log start offset of each coordinator's partition to an action. */
+    public void forEachLogStart(BiConsumer<Integer, Long> action) {
+        led.forEach((number, partition) -> action.accept(number, partition.logStartOffset()));
     }
 
     /** Passes each coordinator's machine to an action that only reads, such as a report of metrics. */

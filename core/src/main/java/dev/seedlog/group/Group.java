@@ -1,5 +1,7 @@
 package dev.seedlog.group;
 
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,21 @@ public interface Group {
 
     /** Tells to which topics a member may subscribe at present. The subscriptions are read once. */
     Predicate<String> subscription();
+
+    /** Whether it can have committed offsets. If not, it never expires, and no other type takes over its id. */
+    default boolean commitsOffsets() {
+        return true;
+    }
+
+    /** Whether its {@link #tombstones} would leave nothing of it behind. */
+    default boolean canBeDeleted() {
+        return isEmpty();
+    }
+
+    /** The error for a request about the offsets of a group that {@linkplain #commitsOffsets has none}. */
+    static RejectedException withoutOffsets(String groupId) {
+        return new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a consumer group.");
+    }
 
     /** The records that delete the group, but not its offsets. */
     List<GroupRecord> tombstones();

@@ -2,6 +2,7 @@ package dev.seedlog.group;
 
 import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 
@@ -19,6 +20,11 @@ public interface Groups {
 
     /** Starts the timers of one of its groups, because this node has become the coordinator. */
     void activate(String groupId, DecisionBuilder<GroupRecord> decision);
+
+    /** Deletes what its groups keep for topics that are not in the image, other than offsets. */
+    default void topicsDeleted(MetadataImage image, DecisionBuilder<GroupRecord> decision) {
+        // Assignments follow at the next heartbeat.
+    }
 
     /**
      * Validates the member of an OffsetCommit request, which may renew its session.

@@ -23,7 +23,7 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
             SupportedFeatures.GROUP, SupportedFeatures.KRAFT, MetadataVersion.FEATURE, SupportedFeatures.SEEDLOG,
             SupportedFeatures.SHARE, SupportedFeatures.STREAMS, SupportedFeatures.TRANSACTION);
 
-    /** The default features of a version. Later features, and those that are not implemented, have level 0. */
+    /** The default features of a version. Later features have level 0. */
     public static ClusterFeatures byDefault(MetadataVersion version) {
         TreePMap<String, Short> levels = TreePMap.empty();
         if (version.hasEligibleLeaderReplicasByDefault()) {
@@ -31,6 +31,9 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
         }
         if (version.hasConsumerGroupsByDefault()) {
             levels = levels.plus(SupportedFeatures.GROUP, (short) 1);
+        }
+        if (version.defaultShareVersion() > 0) {
+            levels = levels.plus(SupportedFeatures.SHARE, version.defaultShareVersion());
         }
         if (version.hasStreamsGroupsByDefault()) {
             levels = levels.plus(SupportedFeatures.STREAMS, (short) 1);
@@ -109,9 +112,7 @@ public record ClusterFeatures(MetadataVersion version, TreePMap<String, Short> l
             throw new IllegalArgumentException(setting + ": '" + text + "' is not a level", e);
         }
         if (!range.contains(level)) {
-            throw new IllegalArgumentException(setting + ": " + (range.max() == 0
-                    ? "this feature is not implemented; leave it out, or write " + feature + "=0"
-                    : "supported are levels " + range));
+            throw new IllegalArgumentException(setting + ": supported are levels " + range);
         }
         return level;
     }

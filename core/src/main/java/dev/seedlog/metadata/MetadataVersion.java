@@ -161,6 +161,11 @@ public enum MetadataVersion {
     }
 
     /** Whether a new cluster has streams groups (KIP-1071). */
+    /** The level of {@code share.version} in a new cluster. Level 2 has dead-letter queues (KIP-1191). */
+    public short defaultShareVersion() {
+        return (short) (isAtLeast(V4_4_IV0) ? 2 : isAtLeast(V4_2_IV0) ? 1 : 0);
+    }
+
     public boolean hasStreamsGroupsByDefault() {
         return isAtLeast(V4_2_IV1);
     }

@@ -18,7 +18,7 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
     public static final String TRANSACTION = "transaction.version";
     /** Eligible leader replicas (KIP-966). */
     public static final String ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
-    /** Share groups (KIP-932). */
+    /** Share groups (KIP-932); at level 2 with dead-letter queues (KIP-1191). */
     public static final String SHARE = "share.version";
     /** Streams groups (KIP-1071). */
     public static final String STREAMS = "streams.version";
@@ -33,6 +33,7 @@ public record SupportedFeatures(TreePMap<String, VersionRange> ranges) {
             .with(MetadataVersion.FEATURE, MetadataVersion.LOWEST.level(), MetadataVersion.LATEST.level())
             .with(KRAFT, 0, 1)
             .with(GROUP, 0, 1)
+            .with(SHARE, 0, 2)
             .with(STREAMS, 0, 1)
             .with(SEEDLOG, 0, 1)
             .with(TRANSACTION, 0, 2)

@@ -26,6 +26,7 @@ import dev.seedlog.server.service.ClusterIdentity;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.FeatureFacts;
 import dev.seedlog.server.service.SaslHandlers;
+import dev.seedlog.server.service.ShareStateClient;
 import dev.seedlog.server.shard.ApiRouting;
 import dev.seedlog.server.shard.MetadataGate;
 import dev.seedlog.server.shard.MetadataGateStage;
@@ -34,6 +35,8 @@ import dev.seedlog.server.shard.RequestOwnership;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.server.shard.ShardRequests;
 import dev.seedlog.server.shard.ShardWork;
+import dev.seedlog.server.share.ShareCoordinators;
+import dev.seedlog.server.share.ShareService;
 import dev.seedlog.server.telemetry.TelemetryService;
 import dev.seedlog.server.txn.TransactionService;
 import dev.seedlog.wire.frame.Dialect;
@@ -64,10 +67,16 @@ final class ShardServing {
         forClients = new ApiTable(Dialect.of(env));
         shard = new ServiceHost(env, config, data, metadata, mailbox);
         logins = data.logins().listeners();
+        ShareStateClient shareStates = new ShareStateClient(shard);
         GroupService groups = new GroupService(shard,
-                (context, api, request, then) -> requireNonNull(requests).askFirstShard(context, api, request, then));
-        add(new PartitionService(shard));
+                (context, api, request, then) -> requireNonNull(requests).askFirstShard(context, api, request, then),
+                shareStates);
+        PartitionService partitions = new PartitionService(shard);
+        add(partitions);
         add(groups);
+        add(new ShareCoordinators(shard));
+        add(new ShareService(shard, shareStates, partitions.reader(),
+                (other, context, request, then) -> requireNonNull(requests).askShard(other, context, request, then)));
         add(new TransactionService(shard, groups.coordinators(), data.controller()::allocateProducerIds));
         add(new TelemetryService(shard));
         apiVersions = new ApiVersionsHandler(forClients, metadata, features,

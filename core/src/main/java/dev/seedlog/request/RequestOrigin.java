@@ -3,6 +3,9 @@ package dev.seedlog.request;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.env.CloseReason;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The origin of a request, to which its response is sent: a client's connection, on this shard or another. */
@@ -15,6 +18,7 @@ public abstract class RequestOrigin {
 
     /** Stands for a connection in state that outlives it. Nothing is charged for the memory of a closed connection. */
     public static final class Presence {
+        private final Set<Runnable> actions = new LinkedHashSet<>(0);
         private boolean isGone;
 
         /** Whether the connection is closed. */
@@ -22,9 +26,21 @@ public abstract class RequestOrigin {
             return isGone;
         }
 
+        /** Adds an action to run when the connection is closed. */
+        public void whenGone(Runnable action) {
+            actions.add(action);
+        }
+
+        /** Removes an action. */
+        public void cancel(Runnable action) {
+            actions.remove(action);
+        }
+
         /** Notes that the connection was closed. */
         public void end() {
             isGone = true;
+            List.copyOf(actions).forEach(Runnable::run);
+            actions.clear();
         }
     }
 

@@ -20,8 +20,8 @@ class HeapShareTest {
     @Test
     void clientsReturnWhatStoredStateNeeds() {
         assertEquals(HEAP_BYTES / 2, HeapShare.clientBytes(HEAP_BYTES, 0));
-        assertEquals(HEAP_BYTES / 2, HeapShare.clientBytes(HEAP_BYTES, 3 * PART_BYTES));
-        assertEquals(HEAP_BYTES / 2 - 7 * PART_BYTES, HeapShare.clientBytes(HEAP_BYTES, 10 * PART_BYTES));
+        assertEquals(HEAP_BYTES / 2, HeapShare.clientBytes(HEAP_BYTES, 5 * PART_BYTES));
+        assertEquals(HEAP_BYTES / 2 - 5 * PART_BYTES, HeapShare.clientBytes(HEAP_BYTES, 10 * PART_BYTES));
         assertEquals(HeapShare.CLIENTS.of(HEAP_BYTES), HeapShare.clientBytes(HEAP_BYTES, HEAP_BYTES));
     }
 

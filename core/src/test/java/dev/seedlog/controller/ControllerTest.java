@@ -73,10 +73,10 @@ class ControllerTest {
     void resignsIfAFinalizedFeatureIsUnsupported() {
         cluster.host.end();
         cluster.log.append(1, List.of(MetadataRecord.of(
-                FeatureLevelRecord.builder().name("share.version").featureLevel((short) 1).build())));
+                FeatureLevelRecord.builder().name("share.version").featureLevel((short) 3).build())));
 
         String message = assertThrows(UnsupportedFeatureException.class, this::leadAgain).getMessage();
-        assertTrue(message.contains("share.version=1"), message);
+        assertTrue(message.contains("share.version=3"), message);
     }
 
     @Test

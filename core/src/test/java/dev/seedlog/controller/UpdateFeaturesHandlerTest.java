@@ -55,14 +55,13 @@ class UpdateFeaturesHandlerTest {
 
     /** The request of {@code kafka-features upgrade --release-version 4.3}. */
     @Test
-    void anUpgradeToAReleaseOmitsUnimplementedFeatures() {
+    void anUpgradeToAReleaseLeavesTheQuorumAlone() {
         int latest = MetadataVersion.LATEST.level();
         set(update(MetadataVersion.FEATURE, latest, UPGRADE), update(SupportedFeatures.KRAFT, 1, UPGRADE),
-                update(ELR, 1, UPGRADE),
-                update(SupportedFeatures.SHARE, 1, UPGRADE));
+                update(ELR, 1, UPGRADE));
         assertEquals(List.of(latest, 1, 0), List.of(level(MetadataVersion.FEATURE), level(ELR),
-                level(SupportedFeatures.SHARE)));
-        rejected(update(SupportedFeatures.SHARE, 1, UPGRADE));
+                level(SupportedFeatures.KRAFT)));
+        rejected(update(SupportedFeatures.KRAFT, 1, UPGRADE));
     }
 
     @Test

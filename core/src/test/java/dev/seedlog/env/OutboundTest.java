@@ -32,6 +32,11 @@ class OutboundTest {
         }
 
         @Override
+        public FileRegion slice(int from, int lengthBytes) {
+            throw new AssertionError("a region is sent whole");
+        }
+
+        @Override
         public void retain() {
             references++;
         }

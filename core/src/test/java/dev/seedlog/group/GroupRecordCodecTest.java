@@ -67,7 +67,7 @@ class GroupRecordCodecTest {
 
     @Test
     void ignoresKeysOfOtherTypes() {
-        assertNull(CODEC.read(BufferSlice.of(new byte[] {0, 11, 0}), null));
+        assertNull(CODEC.read(BufferSlice.of(new byte[] {0, 4, 0}), null));
         assertNull(CODEC.read(BufferSlice.of(new byte[] {0, 99}), null));
     }
 

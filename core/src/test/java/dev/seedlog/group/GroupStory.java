@@ -83,7 +83,7 @@ final class GroupStory {
     private final TimerQueue timers = new TimerQueue(clock);
     private final SeededRandom random = new SeededRandom(7);
     final GroupCoordinatorMetrics metrics =
-            new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer", "streams"));
+            new GroupCoordinatorMetrics(clock::nanoTime, List.of("consumer", "share", "streams"));
     private GroupConfig config;
     private GroupMachine machine;
     private MachineHost<GroupRecord> host;

@@ -495,6 +495,11 @@ public final class MemoryDisk implements Disk {
             }
 
             @Override
+            public FileRegion slice(int from, int lengthBytes) {
+                return new Region(position + from, lengthBytes, made);
+            }
+
+            @Override
             public void retain() {
             }
 

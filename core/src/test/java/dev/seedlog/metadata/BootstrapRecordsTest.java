@@ -30,7 +30,7 @@ class BootstrapRecordsTest {
 
         assertEquals(List.of(MetadataRecordType.BEGIN_TRANSACTION, MetadataRecordType.FEATURE_LEVEL,
                 MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.FEATURE_LEVEL,
-                MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.CONFIG,
+                MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.FEATURE_LEVEL, MetadataRecordType.CONFIG,
                 MetadataRecordType.END_TRANSACTION),
                 records.stream().map(MetadataRecord::type).toList());
     }

@@ -16,7 +16,8 @@ class ClusterFeaturesTest {
     void aNewClusterHasTheFeaturesOfItsRelease() {
         assertEquals(MetadataVersion.LATEST, ClusterFeatures.LATEST.version());
         assertEquals(
-                Map.of(ELR, (short) 1, "streams.version", (short) 1, "group.version", (short) 1, "transaction.version",
+                Map.of(ELR, (short) 1, "share.version", (short) 2, "streams.version", (short) 1, "group.version",
+                        (short) 1, "transaction.version",
                         (short) 2),
                 ClusterFeatures.LATEST.levels());
     }
@@ -26,6 +27,7 @@ class ClusterFeaturesTest {
         ClusterFeatures before = ClusterFeatures.byDefault(MetadataVersion.parse("4.0"));
 
         assertEquals(Map.of("group.version", (short) 1, "transaction.version", (short) 2), before.levels());
+        assertEquals((short) 1, ClusterFeatures.byDefault(MetadataVersion.parse("4.3")).levels().get("share.version"));
         assertTrue(ClusterFeatures.byDefault(MetadataVersion.parse("3.9")).levels().isEmpty());
         assertEquals((short) 1, ClusterFeatures.of("4.0", List.of(ELR + "=1"), false).levels().get(ELR));
     }
@@ -51,7 +53,7 @@ class ClusterFeaturesTest {
         assertRejected("4.3", ELR, "is not a feature and its level");
         assertRejected("4.3", ELR + "=x", "is not a level");
         assertRejected("4.3", ELR + "=2", "supported are levels 0 to 1");
-        assertRejected("4.3", "share.version=1", "leave it out, or write share.version=0");
+        assertRejected("4.3", "share.version=3", "supported are levels 0 to 2");
         assertRejected("4.3", "transactions.version=0", "the features are");
         assertRejected("4.3", "metadata.version=7", "give either a release version or metadata.version");
         assertRejected("4.3", "kraft.version=1", "the level is 0 with controller.quorum.voters");

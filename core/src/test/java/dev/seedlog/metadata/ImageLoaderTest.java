@@ -99,7 +99,7 @@ class ImageLoaderTest {
 
     @Test
     void anUnsupportedFinalizedFeatureStopsThePublication() {
-        loader.records(0, 1, 0, List.of(ImageSnapshot.feature("share.version", (short) 1)));
+        loader.records(0, 1, 0, List.of(ImageSnapshot.feature("share.version", (short) 3)));
         assertThrows(UnsupportedFeatureException.class, loader::publish);
         loader.records(1, 1, 0, List.of(ImageSnapshot.feature("share.version", (short) 0)));
 

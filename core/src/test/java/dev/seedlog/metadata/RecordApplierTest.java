@@ -120,14 +120,14 @@ class RecordApplierTest {
 
     @Test
     void featuresAboveOursAreAllNamed() {
-        for (String feature : List.of("share.version", "group.version", "metadata.version", "from.the.moon")) {
+        for (String feature : List.of("group.version", "metadata.version", "from.the.moon")) {
             image = apply(ImageSnapshot.feature(feature, (short) (feature.startsWith("meta") ? 30 : 2)));
         }
         UnsupportedFeatureException rejected = assertThrows(UnsupportedFeatureException.class,
                 () -> image.features().checkSupported(SupportedFeatures.CURRENT));
 
         assertTrue(Stream.of("from.the.moon=2 (supported here: 0 to 0)", "downgrade --feature group.version=1",
-                "disable --feature share.version").allMatch(rejected.getMessage()::contains), rejected.getMessage());
+                "disable --feature from.the.moon").allMatch(rejected.getMessage()::contains), rejected.getMessage());
     }
 
     @Test

@@ -168,6 +168,11 @@ final class OpenFile implements DiskFile {
         regionFailed = true;
     }
 
+    /** A region was sliced. */
+    void retain() {
+        holders++;
+    }
+
     /** A region or a flush has ended. */
     void release() {
         if (--holders == 0 && closed) {

@@ -2,6 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.env.DiskException;
+import java.util.Objects;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,17 @@ final class SimRegion implements FileRegion {
     private int references = 1;
 
     SimRegion(SimDisk disk, SimFile file, OpenFile descriptor, long position, int length) {
+        this(disk, file, descriptor, position, length, file.truncations());
+    }
+
+    private SimRegion(SimDisk disk, SimFile file, OpenFile descriptor, long position, int length, long generation) {
         this.descriptor = descriptor;
         this.disk = disk;
         this.file = file;
         this.path = descriptor.path();
         this.position = position;
         this.length = length;
-        this.generation = file.truncations();
+        this.generation = generation;
     }
 
     @Override
@@ -63,6 +68,14 @@ final class SimRegion implements FileRegion {
             descriptor.onRegionFailure();
             return e;
         }
+    }
+
+    @Override
+    public FileRegion slice(int from, int lengthBytes) {
+        checkHeld();
+        Objects.checkFromIndexSize(from, lengthBytes, length);
+        descriptor.retain();
+        return new SimRegion(disk, file, descriptor, position + from, lengthBytes, generation);
     }
 
     @Override

@@ -51,6 +51,10 @@ public final class BrokerConfigKeys {
     public static final ConfigKey DELEGATION_TOKEN_SECRET_KEY = key("delegation.token.secret.key");
     public static final ConfigKey DELETE_TOPIC_ENABLE = key("delete.topic.enable");
     public static final ConfigKey EARLY_START_LISTENERS = key("early.start.listeners");
+    public static final ConfigKey ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE =
+            key("errors.deadletterqueue.auto.create.topics.enable");
+    public static final ConfigKey ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX =
+            key("errors.deadletterqueue.topic.name.prefix");
     public static final ConfigKey FETCH_MAX_BYTES = key("fetch.max.bytes");
     public static final ConfigKey FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE =
             key("follower.fetch.last.tiered.offset.enable");
@@ -65,6 +69,9 @@ public final class BrokerConfigKeys {
     public static final ConfigKey GROUP_MAX_SESSION_TIMEOUT_MS = key("group.max.session.timeout.ms");
     public static final ConfigKey GROUP_MAX_SIZE = key("group.max.size");
     public static final ConfigKey GROUP_MIN_SESSION_TIMEOUT_MS = key("group.min.session.timeout.ms");
+    public static final ConfigKey GROUP_SHARE_INITIALIZE_RETRY_INTERVAL_MS =
+            key("group.share.initialize.retry.interval.ms");
+    public static final ConfigKey GROUP_SHARE_MAX_SHARE_SESSIONS = key("group.share.max.share.sessions");
     public static final ConfigKey INITIAL_BROKER_REGISTRATION_TIMEOUT_MS =
             key("initial.broker.registration.timeout.ms");
     public static final ConfigKey INTER_BROKER_LISTENER_NAME = key("inter.broker.listener.name");
@@ -240,9 +247,27 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SEEDLOG_SCRUB_PAUSE_MS = key("seedlog.scrub.pause.ms");
     public static final ConfigKey SEEDLOG_SET_ASIDE_MAX_BYTES = key("seedlog.set.aside.max.bytes");
     public static final ConfigKey SEEDLOG_SHARDS = key("seedlog.shards");
+    public static final ConfigKey SEEDLOG_SHARE_STATE_MAX_BYTES = key("seedlog.share.state.max.bytes");
     public static final ConfigKey SEEDLOG_TRANSACTION_STATE_MAX_BYTES = key("seedlog.transaction.state.max.bytes");
     public static final ConfigKey SEEDLOG_TURN_MAX_WORK = key("seedlog.turn.max.work");
     public static final ConfigKey SERVER_MAX_STARTUP_TIME_MS = key("server.max.startup.time.ms");
+    public static final ConfigKey SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS =
+            key("share.coordinator.cold.partition.snapshot.interval.ms");
+    public static final ConfigKey SHARE_COORDINATOR_LOAD_BUFFER_SIZE = key("share.coordinator.load.buffer.size");
+    public static final ConfigKey SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT =
+            key("share.coordinator.snapshot.update.records.per.snapshot");
+    public static final ConfigKey SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC =
+            key("share.coordinator.state.topic.compression.codec");
+    public static final ConfigKey SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR = key("share.coordinator.state.topic.min.isr");
+    public static final ConfigKey SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS =
+            key("share.coordinator.state.topic.num.partitions");
+    public static final ConfigKey SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS =
+            key("share.coordinator.state.topic.prune.interval.ms");
+    public static final ConfigKey SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR =
+            key("share.coordinator.state.topic.replication.factor");
+    public static final ConfigKey SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES =
+            key("share.coordinator.state.topic.segment.bytes");
+    public static final ConfigKey SHARE_COORDINATOR_WRITE_TIMEOUT_MS = key("share.coordinator.write.timeout.ms");
     public static final ConfigKey SOCKET_LISTEN_BACKLOG_SIZE = key("socket.listen.backlog.size");
     public static final ConfigKey SOCKET_RECEIVE_BUFFER_BYTES = key("socket.receive.buffer.bytes");
     public static final ConfigKey SOCKET_REQUEST_MAX_BYTES = key("socket.request.max.bytes");

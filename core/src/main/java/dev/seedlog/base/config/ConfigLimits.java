@@ -43,7 +43,7 @@ public final class ConfigLimits {
         if (config.getLong(flush) < 0) {
             throw config.invalid(flush, "it is the default of flush.ms, which must not be negative");
         }
-        for (String type : List.of("consumer", "streams")) {
+        for (String type : List.of("consumer", "share", "streams")) {
             ConfigKey session = ConfigDefinition.BROKER.key("group." + type + ".session.timeout.ms");
             ConfigKey heartbeat = ConfigDefinition.BROKER.key("group." + type + ".heartbeat.interval.ms");
             if (config.getInt(heartbeat) >= config.getInt(session)) {

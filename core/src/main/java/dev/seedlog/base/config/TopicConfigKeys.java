@@ -9,6 +9,7 @@ public final class TopicConfigKeys {
     public static final ConfigKey COMPRESSION_TYPE = key("compression.type");
     public static final ConfigKey COMPRESSION_ZSTD_LEVEL = key("compression.zstd.level");
     public static final ConfigKey DELETE_RETENTION_MS = key("delete.retention.ms");
+    public static final ConfigKey ERRORS_DEADLETTERQUEUE_GROUP_ENABLE = key("errors.deadletterqueue.group.enable");
     public static final ConfigKey FILE_DELETE_DELAY_MS = key("file.delete.delay.ms");
     public static final ConfigKey FLUSH_MESSAGES = key("flush.messages");
     public static final ConfigKey FLUSH_MS = key("flush.ms");

@@ -24,7 +24,7 @@ public sealed interface LogEvent extends PartitionEvent {
         START_OF_MANIFEST,
         /** The records are in the object store, and stay readable. */
         UPLOADED,
-        /** A snapshot has replaced a part of the metadata log. */
+        /** Snapshots have replaced a part of the metadata log, or of a share coordinator's log. */
         SNAPSHOT
     }
 

@@ -60,7 +60,7 @@ final class JoinGroup {
         if (known instanceof ClassicGroup classic) {
             return groups.putIfAccepted(classic.copy(), decision);
         }
-        if (known != null && !known.isEmpty()) {
+        if (known != null && !(known.isEmpty() && known.commitsOffsets())) {
             throw rejected(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         }
         if (!command.memberId().isEmpty()) {

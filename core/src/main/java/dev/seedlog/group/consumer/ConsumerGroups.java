@@ -31,9 +31,6 @@ public final class ConsumerGroups extends ModernGroups implements ClassicApis {
 
     public static final String TYPE_NAME = ConsumerGroup.TYPE_NAME;
 
-    /** The limit for the names in one subscription. */
-    public static final int MAX_SUBSCRIBED_TOPICS = Subscription.MAX_TOPICS;
-
     /** The types of the records of these groups. */
     public static final List<CoordinatorRecordType> RECORD_TYPES = List.of(
             CoordinatorRecordType.CONSUMER_GROUP_METADATA, CoordinatorRecordType.CONSUMER_GROUP_MEMBER_METADATA,

@@ -1,5 +1,6 @@
 package dev.seedlog.group.consumer;
 
+import dev.seedlog.group.modern.HeartbeatRules;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import java.util.Collections;
@@ -16,9 +17,6 @@ record Subscription(List<String> topics, String regex) implements Comparable<Sub
 
     static final Subscription NONE = new Subscription(List.of(), "");
 
-    /** More names than this exceed the default size of a batch anyway. */
-    static final int MAX_TOPICS = 100_000;
-
     static Subscription of(List<String> topics, @Nullable String regex) {
         return new Subscription(topics.stream().sorted().distinct().toList(), regex == null ? "" : regex);
     }
@@ -29,9 +27,10 @@ record Subscription(List<String> topics, String regex) implements Comparable<Sub
      * @throws RejectedException with Kafka's error for a record that is too large
      */
     static void requireAllowedSize(List<String> topics) {
-        if (topics.size() > MAX_TOPICS) {
+        if (topics.size() > HeartbeatRules.MAX_SUBSCRIBED_TOPICS) {
             throw new RejectedException(ErrorCode.UNKNOWN_SERVER_ERROR, "The subscription names " + topics.size()
-                    + " topics, and the limit is " + MAX_TOPICS + ". Subscribe by a regular expression instead.");
+                    + " topics, and the limit is " + HeartbeatRules.MAX_SUBSCRIBED_TOPICS
+                    + ". Subscribe by a regular expression instead.");
         }
     }
 

@@ -171,7 +171,10 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     @Override
     public Decision<GroupRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image,
             DecisionPoint at) {
-        return expiration.topicsDeleted(deleted, image, at);
+        DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
+        expiration.topicsDeleted(deleted, image, decision);
+        types.values().forEach(type -> type.topicsDeleted(image, decision));
+        return decision.splittable(null);
     }
 
     @Override

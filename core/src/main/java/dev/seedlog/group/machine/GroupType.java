@@ -4,6 +4,7 @@ import dev.seedlog.group.GroupContext;
 import dev.seedlog.group.Groups;
 import dev.seedlog.group.classic.ClassicGroups;
 import dev.seedlog.group.consumer.ConsumerGroups;
+import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.group.streams.StreamsGroups;
 import dev.seedlog.wire.coordinator.CoordinatorRecordType;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 enum GroupType {
     CLASSIC(ClassicGroups::new, List.of(CoordinatorRecordType.GROUP_METADATA)),
     CONSUMER(ConsumerGroups::new, ConsumerGroups.RECORD_TYPES),
+    SHARE(ShareGroups::new, ShareGroups.RECORD_TYPES),
     STREAMS(StreamsGroups::new, StreamsGroups.RECORD_TYPES);
 
     /** The type of a group that a committed offset creates, as in Kafka. */
@@ -32,7 +34,7 @@ enum GroupType {
         return factory.apply(context);
     }
 
-    /** The type that writes such records; null for offsets, and for types of groups that Seedlog lacks. */
+    /** The type that writes such records; null for offsets, and for records that Seedlog does not read. */
     static @Nullable GroupType owning(CoordinatorRecordType recordType) {
         return Stream.of(values()).filter(type -> type.recordTypes.contains(recordType)).findFirst().orElse(null);
     }

@@ -9,6 +9,8 @@ public final class HeartbeatRules {
 
     /** The value of a number that a heartbeat leaves unchanged. */
     public static final int UNCHANGED = -1;
+    /** More names than this in a subscription exceed the default size of a batch anyway. */
+    public static final int MAX_SUBSCRIBED_TOPICS = 100_000;
 
     private HeartbeatRules() {
     }

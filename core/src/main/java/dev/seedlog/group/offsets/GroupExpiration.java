@@ -62,7 +62,7 @@ public final class GroupExpiration {
         for (String groupId : groupIds) {
             Group group = groups.find(groupId);
             ErrorCode error = group == null ? ErrorCode.GROUP_ID_NOT_FOUND
-                    : group.isEmpty() ? ErrorCode.NONE : ErrorCode.NON_EMPTY_GROUP;
+                    : group.canBeDeleted() ? ErrorCode.NONE : ErrorCode.NON_EMPTY_GROUP;
             if (error == ErrorCode.NONE) {
                 forget(groupId, (topic, offset) -> true, decision);
                 for (OffsetCommitKey open : pending.ofGroup(groupId)) {
@@ -84,6 +84,9 @@ public final class GroupExpiration {
         Group group = groups.find(request.groupId());
         if (group == null) {
             throw new RejectedException(ErrorCode.GROUP_ID_NOT_FOUND, null);
+        }
+        if (!group.commitsOffsets()) {
+            throw Group.withoutOffsets(group.id());
         }
         if (!group.isEmpty() && !group.isConsumerGroup()) {
             throw new RejectedException(ErrorCode.NON_EMPTY_GROUP, null);
@@ -120,8 +123,7 @@ public final class GroupExpiration {
      *
      * @param deleted the names of deleted topics; new topics may have the same names
      */
-    public Decision<GroupRecord, Void> topicsDeleted(SortedSet<String> deleted, MetadataImage image, DecisionPoint at) {
-        DecisionBuilder<GroupRecord> decision = new DecisionBuilder<>(at);
+    public void topicsDeleted(SortedSet<String> deleted, MetadataImage image, DecisionBuilder<GroupRecord> decision) {
         for (Group group : groups.all()) {
             forget(group.id(), (topic, offset) -> isDeleted(topic, offset.topicId(), deleted, image), decision);
         }
@@ -136,7 +138,6 @@ public final class GroupExpiration {
                         isOfNewTopic ? committed : null));
             }
         }
-        return decision.splittable(null);
     }
 
     private static boolean isDeleted(String topic, Uuid topicId, SortedSet<String> deleted, MetadataImage image) {
@@ -166,7 +167,7 @@ public final class GroupExpiration {
         boolean simple = group.protocolType() == null;
         boolean empty = group.isEmpty();
         boolean consumers = group.hasKnownSubscriptions();
-        if (!simple && !empty && !consumers || !pending.ofGroup(group.id()).isEmpty()) {
+        if (!group.commitsOffsets() || !simple && !empty && !consumers || !pending.ofGroup(group.id()).isEmpty()) {
             return;
         }
         Group left = !simple && empty ? group : null;

@@ -20,7 +20,7 @@ public final class CopiesInTransit {
         this.shards = shards;
     }
 
-    boolean hasRoom() {
+    public boolean hasRoom() {
         return shards.addTo(NodeTotal.COPIES, 0) < HeapShare.CLIENTS.of(shards.memoryBytes());
     }
 
@@ -33,7 +33,8 @@ public final class CopiesInTransit {
         change(-result.heapBytes());
     }
 
-    private void change(long bytes) {
+    /** Counts copies that begin their way, or with a negative number end it. */
+    public void change(long bytes) {
         if (bytes != 0) {
             shards.addTo(NodeTotal.COPIES, bytes);
         }

@@ -39,6 +39,11 @@ public record FetchReader(int brokerId, long brokerEpoch, byte isolationLevel, @
                 place, client);
     }
 
+    /** A consumer that reads from the leader. */
+    public static FetchReader ofConsumer(ClientInfo client, boolean committedOnly) {
+        return new FetchReader(-1, -1, committedOnly ? READ_COMMITTED : 0, null, client);
+    }
+
     /** Whether a follower sent the request. */
     public static boolean isFollower(FetchRequest request) {
         return request.replicaState().replicaId() >= 0 || request.replicaId() >= 0;

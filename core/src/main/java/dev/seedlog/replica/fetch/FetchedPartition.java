@@ -1,6 +1,7 @@
 package dev.seedlog.replica.fetch;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.base.FileRegion;
 import dev.seedlog.base.MemoryRegion;
@@ -235,6 +236,12 @@ public final class FetchedPartition {
 
     private @Nullable FileRegion records() {
         return read == null ? null : read.region();
+    }
+
+    /** The result as it is, which takes over the records. */
+    ConsumerRead toRead() {
+        return new ConsumerRead(error, requireNonNullElse(read, LogRead.TOO_LARGE),
+                requireNonNullElse(aborted, List.of()));
     }
 
     /** The partition in the response, which takes over the records. */

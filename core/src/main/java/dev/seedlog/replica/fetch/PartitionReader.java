@@ -27,6 +27,7 @@ import dev.seedlog.request.grant.Grant;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchRequest;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ public final class PartitionReader {
     private final BrokerTopicMetrics metrics;
     private final DelayedFetchMetrics delayed;
     private final Predicate<String> topicExists;
+    private final SessionPart noSession = new SessionPart();
 
     /** A reader of this shard's partitions. */
     public PartitionReader(PartitionLookup lookup, ReplicaSelector selector) {
@@ -278,24 +280,48 @@ public final class PartitionReader {
     private void read(PartitionReads request, ShardFetchResult result) {
         for (FetchedPartition partition : result.partitions()) {
             if (partition.isReadable()) {
-                boolean first = result.sizeBytes() == 0;
-                long bytesLeft = Math.min(request.maxBytes() - result.sizeBytes(),
-                        partition.requested().wanted().partitionMaxBytes());
-                boolean copies = !partition.requireServed().log().canHoldFile();
-                if (partition.isOnlyRemote()) {
-                    bytesLeft = Math.min(bytesLeft, MAX_REMOTE_BYTES - result.heapBytes());
-                } else if (copies) {
-                    bytesLeft = Math.min(bytesLeft, MAX_COPIED_BYTES - result.heapBytes());
-                }
-                if (first || bytesLeft > 0) {
-                    read(request, partition, (int) Math.max(0, bytesLeft), first, copies);
-                }
+                readWithin(request, partition, request.maxBytes() - result.sizeBytes(), result.sizeBytes() == 0,
+                        result.heapBytes());
             }
             if (partition.error() == ErrorCode.NONE) {
                 PartitionLog log = partition.requireServed().log();
                 partition.offsets(log.highWatermark(), log.lastStableOffset(), log.tiers().startOffset());
             }
             result.count(partition);
+        }
+    }
+
+    /**
+     * Reads one partition for a share group, with the limits and the errors of a fetch.
+     *
+     * @param leader a partition that the caller has found with a grant
+     * @param mayCopy whether records may be copied into the heap now
+     */
+    public ConsumerRead readAt(PartitionLeader leader, FetchReader reader, ConsumerRead.Limits limits,
+            BooleanSupplier mayCopy) {
+        int index = leader.log().partition().partition();
+        FetchedPartition partition = new FetchedPartition(new SessionPartition(noSession,
+                new FetchTarget(leader.log().topicId(), null, index), FetchRequest.FetchPartition.builder()
+                        .partition(index).fetchOffset(limits.offset()).partitionMaxBytes(limits.maxBytes()).build(),
+                0),
+                ErrorCode.NONE);
+        partition.servedBy(leader);
+        readWithin(new PartitionReads(List.of(), FetchOrder.ROTATION, reader, limits.maxBytes(), mayCopy), partition,
+                limits.maxBytes(), limits.minOneBatch(), limits.heapBytes());
+        return partition.toRead();
+    }
+
+    private void readWithin(PartitionReads request, FetchedPartition partition, long maxBytes, boolean minOneBatch,
+            long heapBytes) {
+        long bytesLeft = Math.min(maxBytes, partition.maxBytes());
+        boolean copies = !partition.requireServed().log().canHoldFile();
+        if (partition.isOnlyRemote()) {
+            bytesLeft = Math.min(bytesLeft, MAX_REMOTE_BYTES - heapBytes);
+        } else if (copies) {
+            bytesLeft = Math.min(bytesLeft, MAX_COPIED_BYTES - heapBytes);
+        }
+        if (minOneBatch || bytesLeft > 0) {
+            read(request, partition, (int) Math.max(0, bytesLeft), minOneBatch, copies);
         }
     }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Invariant;
 import dev.seedlog.base.Nanos;
+import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.LogRead;
 import dev.seedlog.log.PartitionLog;
@@ -343,6 +344,12 @@ public final class PartitionLeader extends ServedPartition {
      */
     public void deleteRecordsBefore(long offset) {
         log.tiers().deleteRecordsBefore(offset);
+        context.moved().accept(log);
+    }
+
+    /** Like {@link #deleteRecordsBefore}, for a coordinator whose later snapshots have replaced the records. */
+    public void prune(long offset) {
+        log.deleteRecordsBefore(offset, DeletionCause.SNAPSHOT);
         context.moved().accept(log);
     }
 

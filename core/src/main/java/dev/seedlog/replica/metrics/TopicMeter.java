@@ -20,6 +20,14 @@ public enum TopicMeter {
     TOTAL_FETCH_REQUESTS("TotalFetchRequestsPerSec", "requests", true),
     /** Those that failed because a log is damaged. */
     FAILED_FETCH_REQUESTS("FailedFetchRequestsPerSec", "requests", true),
+    /** Reads for members of share groups, one for each partition that had records. */
+    TOTAL_SHARE_FETCH_REQUESTS("TotalShareFetchRequestsPerSec", "requests", true),
+    /** Those that failed because a log is damaged. */
+    FAILED_SHARE_FETCH_REQUESTS("FailedShareFetchRequestsPerSec", "requests", true),
+    /** Acknowledgements of members of share groups, one for each partition in a request. */
+    TOTAL_SHARE_ACKNOWLEDGEMENT_REQUESTS("TotalShareAcknowledgementRequestsPerSec", "requests", true),
+    /** Those that failed, such as after the lock had expired. */
+    FAILED_SHARE_ACKNOWLEDGEMENT_REQUESTS("FailedShareAcknowledgementRequestsPerSec", "requests", true),
     /** Bytes that this broker fetched from leaders. */
     REPLICATION_BYTES_IN("ReplicationBytesInPerSec", "bytes", false),
     /** Bytes that followers fetched. */

@@ -3,6 +3,7 @@ package dev.seedlog.request.memory;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.FetchResponse;
+import dev.seedlog.wire.message.ShareFetchResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Releases the file regions in a response that is not sent. */
@@ -11,7 +12,7 @@ public final class ResponseRegions {
     private ResponseRegions() {
     }
 
-    /** Releases the regions of a response. Only Fetch responses have any; null is ignored. */
+    /** Releases the regions of a response. Only those of Fetch and ShareFetch have any; null is ignored. */
     public static void release(@Nullable WireMessage response) {
         if (response instanceof FetchResponse fetched) {
             for (FetchResponse.FetchableTopicResponse topic : fetched.responses()) {
@@ -19,12 +20,18 @@ public final class ResponseRegions {
                     release(partition);
                 }
             }
+        } else if (response instanceof ShareFetchResponse acquired) {
+            acquired.responses().forEach(topic -> topic.partitions().forEach(each -> release(each.records())));
         }
     }
 
     /** Releases the regions of a partition. */
     public static void release(FetchResponse.PartitionData partition) {
-        if (partition.records() instanceof Payload.Region held) {
+        release(partition.records());
+    }
+
+    private static void release(@Nullable Payload records) {
+        if (records instanceof Payload.Region held) {
             held.region().release();
         }
     }

@@ -8,6 +8,8 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.server.service.CoordinatorTopic;
+import dev.seedlog.server.service.ShareStateClient;
+import dev.seedlog.share.SharePartitionKey;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
@@ -20,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * Handles FindCoordinator, versions 0 to 6. Version 1 has key types, 4 several keys (KIP-699), 6 share groups
  * (KIP-932).
  *
- * <p>Gaps: share groups get UNSUPPORTED_VERSION.
- *
  * <p>The group with the empty name has a coordinator as well, because simple consumers may commit for it.
  *
  * <p>The first request creates the internal topics, and gets its response when that is done.
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class FindCoordinatorHandler {
 
     private static final short FIRST_VERSION_WITH_MANY_KEYS = 4;
-    private static final byte SHARE = 2;
+    private static final short FIRST_VERSION_WITH_SHARE_KEYS = 6;
     private static final int NO_NODE = -1;
 
     private final MetadataView metadata;
@@ -44,8 +44,11 @@ final class FindCoordinatorHandler {
 
     void handle(RequestContext context, FindCoordinatorRequest request) {
         List<String> missing = new ArrayList<>();
+        boolean isWanted = isValid(request.keyType(), request.key(), context.version())
+                || request.coordinatorKeys().stream()
+                        .anyMatch(key -> isValid(request.keyType(), key, context.version()));
         for (String topic : topicsFor(request.keyType())) {
-            if (metadata.image().topics().topic(topic) == null) {
+            if (isWanted && metadata.image().topics().topic(topic) == null) {
                 missing.add(topic);
             }
         }
@@ -73,9 +76,8 @@ final class FindCoordinatorHandler {
     }
 
     private FindCoordinatorResponse respond(RequestContext context, FindCoordinatorRequest request) {
-        String listener = context.connection().listenerName();
         if (context.version() < FIRST_VERSION_WITH_MANY_KEYS) {
-            FindCoordinatorResponse.Coordinator found = find(request.keyType(), request.key(), listener);
+            FindCoordinatorResponse.Coordinator found = find(context, request.keyType(), request.key());
             boolean none = found.errorCode() == ErrorCode.NONE.code();
             return FindCoordinatorResponse.builder().errorCode(found.errorCode())
                     .errorMessage(none ? ErrorCode.NONE.name() : found.errorMessage())
@@ -83,16 +85,17 @@ final class FindCoordinatorHandler {
         }
         List<FindCoordinatorResponse.Coordinator> found = new ArrayList<>(request.coordinatorKeys().size());
         for (String key : request.coordinatorKeys()) {
-            found.add(find(request.keyType(), key, listener));
+            found.add(find(context, request.keyType(), key));
         }
         return FindCoordinatorResponse.builder().coordinators(found).build();
     }
 
-    private FindCoordinatorResponse.Coordinator find(byte keyType, String key, String listener) {
+    private FindCoordinatorResponse.Coordinator find(RequestContext context, byte keyType, String key) {
         CoordinatorTopic internal = ofType(keyType);
         if (internal == null) {
-            return keyType == SHARE ? rejected(key, ErrorCode.UNSUPPORTED_VERSION, "share groups are not served")
-                    : rejected(key, ErrorCode.INVALID_REQUEST, "there is no coordinator of type " + keyType);
+            return rejected(key, ErrorCode.INVALID_REQUEST, "there is no coordinator of type " + keyType);
+        } else if (!isValid(keyType, key, context.version())) {
+            return rejected(key, ErrorCode.INVALID_REQUEST, ErrorCode.INVALID_REQUEST.message());
         }
         MetadataImage image = metadata.image();
         TopicImage topic = image.topics().topic(internal.name());
@@ -101,10 +104,15 @@ final class FindCoordinatorHandler {
         }
         PartitionImage partition = topic.partition(CoordinatorRuntime.partitionFor(image, internal.name(), key));
         ClusterNodes.Node node = partition == null || !partition.hasLeader()
-                ? null : ClusterNodes.find(image, listener, partition.leader());
+                ? null : ClusterNodes.find(image, context.connection().listenerName(), partition.leader());
         return node == null ? unavailable(key)
                 : FindCoordinatorResponse.Coordinator.builder().key(key).nodeId(node.id()).host(node.host())
                         .port(node.port()).build();
+    }
+
+    private static boolean isValid(byte keyType, String key, short version) {
+        return keyType != ShareStateClient.KEY_TYPE
+                || version >= FIRST_VERSION_WITH_SHARE_KEYS && SharePartitionKey.isCoordinatorKey(key);
     }
 
     private static FindCoordinatorResponse.Coordinator unavailable(String key) {

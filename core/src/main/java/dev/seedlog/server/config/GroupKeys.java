@@ -8,11 +8,11 @@ import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigSynonym;
 import dev.seedlog.base.config.GroupConfigKey;
+import dev.seedlog.base.config.OffsetReset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -20,8 +20,7 @@ import org.pcollections.TreePMap;
 final class GroupKeys {
 
     private static final String OFFSET_RESET = "share.auto.offset.reset";
-    private static final Pattern RESETS = Pattern.compile(
-            "latest|earliest|by_duration:P(?=.)(\\d+D)?(T(?=.)(\\d+H)?(\\d+M)?(\\d+(\\.\\d+)?S)?)?");
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final List<String> KINDS = List.of("consumer", "share", "streams");
 
     private GroupKeys() {
@@ -45,9 +44,11 @@ final class GroupKeys {
         settings.forEach((name, value) -> {
             if (ConfigDefinition.GROUP.find(name).isEmpty()) {
                 problems.add("Unknown group config name: " + name);
-            } else if (name.equals(OFFSET_RESET) && !RESETS.matcher(value.strip()).matches()) {
+            } else if (name.equals(OFFSET_RESET) && OffsetReset.parse(value) == null) {
                 problems.add("Invalid value '" + value + "' for configuration " + name
                         + ": it must be latest, earliest or by_duration:PnDTnHnMn.nS");
+            } else if (name.equals(DEAD_LETTER_TOPIC) && value.strip().startsWith("__")) {
+                problems.add(name + ": DLQ topic name must not start with '__'");
             }
         });
         for (String kind : KINDS) {

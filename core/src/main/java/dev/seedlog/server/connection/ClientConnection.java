@@ -440,7 +440,6 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
     private void ended() {
         closed = true;
         postponed = null;
-        presence().end();
         if (muted != null) {
             muted.stop();
         }
@@ -457,6 +456,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
                 waiting.abandon();
             }
         }
+        presence().end();
     }
 
     /** The connection as its account sees it. */

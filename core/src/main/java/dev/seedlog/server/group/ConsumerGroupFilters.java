@@ -1,9 +1,5 @@
 package dev.seedlog.server.group;
 
-import static java.util.Objects.requireNonNullElse;
-
-import dev.seedlog.group.consumer.ConsumerGroups;
-import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.pipeline.AccessFilter;
 import dev.seedlog.server.security.ClientAccess;
@@ -14,7 +10,6 @@ import dev.seedlog.wire.message.ConsumerGroupDescribeRequest;
 import dev.seedlog.wire.message.ConsumerGroupDescribeResponse;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The checks of the topics in the requests and responses of consumer groups. */
@@ -22,10 +17,7 @@ final class ConsumerGroupFilters {
 
     /** DESCRIBE on each topic that a heartbeat names. The coordinator checks those that a pattern selects. */
     static final AccessFilter<ConsumerGroupHeartbeatRequest> HEARTBEAT = (context, request, access, next, failure) -> {
-        List<String> topics = requireNonNullElse(request.subscribedTopicNames(), List.of());
-        // The coordinator rejects a longer list, so its checks would be wasted.
-        if (topics.size() > ConsumerGroups.MAX_SUBSCRIBED_TOPICS
-                || GroupFilters.mayDescribeAll(access, topics.stream())) {
+        if (GroupFilters.maySubscribe(access, request.subscribedTopicNames())) {
             next.handle(context, request);
         } else {
             context.respond(ConsumerGroupHeartbeatResponse.ofError(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
@@ -47,9 +39,7 @@ final class ConsumerGroupFilters {
                 .flatMap(assignment -> assignment.topicPartitions().stream())
                 .map(ConsumerGroupDescribeResponse.TopicPartitions::topicName);
         if (!GroupFilters.mayDescribeAll(access, topics)) {
-            return ConsumerGroupHandlers.notDescribed(group.groupId(),
-                    new Rejection(ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-                            "The group has described topic(s) that the client is not authorized to describe."));
+            return ConsumerGroupHandlers.notDescribed(group.groupId(), GroupFilters.HIDDEN_TOPICS);
         }
         return group.toBuilder().authorizedOperations(
                 Checks.operations(access, group.authorizedOperations(), ResourceType.GROUP, group.groupId())).build();

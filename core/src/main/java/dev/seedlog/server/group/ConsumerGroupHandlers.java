@@ -54,7 +54,7 @@ final class ConsumerGroupHandlers {
                 .filteredBy(ConsumerGroupFilters.HEARTBEAT)
                 .failsWithErrorCode(ConsumerGroupHeartbeatResponse::ofError).handledBy(this::heartbeat);
         apis.serve(Api.CONSUMER_GROUP_DESCRIBE, ConsumerGroupDescribeRequest::read)
-                .ownedByShards(new GroupIdSplitter<>(ConsumerGroupDescribeRequest::groupIds,
+                .ownedByShards(GroupSplitter.ofIds(ConsumerGroupDescribeRequest::groupIds,
                         (request, ids) -> request.toBuilder().groupIds(ids).build(),
                         ConsumerGroupDescribeResponse::groups,
                         ConsumerGroupHandlers::described))

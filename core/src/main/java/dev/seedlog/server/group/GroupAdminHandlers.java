@@ -39,9 +39,10 @@ public final class GroupAdminHandlers {
     private static final short FIRST_DESCRIBE_VERSION_WITH_NOT_FOUND = 6;
 
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final ShareStateChanges shareStates;
 
-    /** Creates the handlers. */
-    public GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators) {
+    GroupAdminHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, ShareStateChanges shareStates) {
+        this.shareStates = shareStates;
         this.coordinators = coordinators;
     }
 
@@ -142,7 +143,9 @@ public final class GroupAdminHandlers {
             Reply<List<DeleteGroupsResponse.DeletableGroupResult>> reply = responses.next(
                     rejection -> List.of(DeleteGroupsResponse.DeletableGroupResult.builder().groupId(groupId)
                             .errorCode(rejection.error().code()).build()));
-            coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)), reply);
+            shareStates.deleteAll(groupId,
+                    () -> coordinators.submit(groupId, groups -> groups.delete(List.of(groupId)), reply),
+                    reply::reject);
         }
         responses.allAsked();
     }

@@ -35,12 +35,13 @@ final class GroupApis {
     private GroupApis() {
     }
 
-    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups) {
+    static void register(ApiTable apis, BrokerShard shard, CoordinatorRuntime<GroupRecord, GroupMachine> groups,
+            ShareStateChanges shareStates) {
         registerMembership(apis, new GroupMembershipHandlers(groups, shard.partitions().grants()));
         registerOffsets(apis, shard, groups);
-        GroupAdminHandlers admin = new GroupAdminHandlers(groups);
+        GroupAdminHandlers admin = new GroupAdminHandlers(groups, shareStates);
         apis.serve(Api.DESCRIBE_GROUPS, DescribeGroupsRequest::read)
-                .ownedByShards(new GroupIdSplitter<>(DescribeGroupsRequest::groups,
+                .ownedByShards(GroupSplitter.ofIds(DescribeGroupsRequest::groups,
                         (request, ids) -> request.toBuilder().groups(ids).build(), DescribeGroupsResponse::groups,
                         results -> DescribeGroupsResponse.builder().groups(results).build()))
                 .needs(AclOperation.DESCRIBE, ResourceType.GROUP).filteredBy(GroupFilters.OPERATIONS)
@@ -51,7 +52,7 @@ final class GroupApis {
                 .failsWithErrorCode(ListGroupsResponse::ofError).handledBy(admin::list);
         // A duplicate group is deleted once, and has one result.
         apis.serve(Api.DELETE_GROUPS, DeleteGroupsRequest::read)
-                .ownedByShards(new GroupIdSplitter<>(request -> List.copyOf(new LinkedHashSet<>(request.groupsNames())),
+                .ownedByShards(GroupSplitter.ofIds(request -> List.copyOf(new LinkedHashSet<>(request.groupsNames())),
                         (DeleteGroupsRequest request, List<String> ids) -> request.toBuilder().groupsNames(ids).build(),
                         DeleteGroupsResponse::results,
                         results -> DeleteGroupsResponse.builder().results(results).build()))

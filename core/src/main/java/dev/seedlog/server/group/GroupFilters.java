@@ -1,15 +1,20 @@
 package dev.seedlog.server.group;
 
+import dev.seedlog.group.modern.HeartbeatRules;
+import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.server.service.Checks;
 import dev.seedlog.server.service.ResponseFilter;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeGroupsRequest;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.ListGroupsRequest;
 import dev.seedlog.wire.message.ListGroupsResponse;
+import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The checks of responses about groups. */
 public final class GroupFilters {
@@ -34,7 +39,18 @@ public final class GroupFilters {
                             .toList())
                     .build();
 
+    /** The error in place of a group's description that would reveal topics. */
+    static final Rejection HIDDEN_TOPICS = new Rejection(ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            "The group has described topic(s) that the client is not authorized to describe.");
+
     private GroupFilters() {
+    }
+
+    /** Whether a client has DESCRIBE on the topics that a heartbeat names, if any. */
+    static boolean maySubscribe(ClientAccess access, @Nullable List<String> topics) {
+        // The coordinator rejects a longer list, so its checks would be wasted.
+        return topics == null || topics.size() > HeartbeatRules.MAX_SUBSCRIBED_TOPICS
+                || mayDescribeAll(access, topics.stream());
     }
 
     /** Whether a client has DESCRIBE on all topics. The first denial is logged. */

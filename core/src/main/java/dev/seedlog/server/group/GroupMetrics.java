@@ -6,6 +6,7 @@ import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.consumer.ConsumerGroups;
 import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.group.streams.StreamsGroups;
 import dev.seedlog.metric.MetricColumns;
 import dev.seedlog.metric.MetricName;
@@ -27,6 +28,7 @@ public final class GroupMetrics {
             List.of("Empty", "PreparingRebalance", "CompletingRebalance", "Stable");
     private static final List<ModernType> MODERN_TYPES =
             List.of(new ModernType(ConsumerGroups.TYPE_NAME, List.of("Empty", "Assigning", "Reconciling", "Stable")),
+                    new ModernType(ShareGroups.TYPE_NAME, List.of("Empty", "Stable")),
                     new ModernType(StreamsGroups.TYPE_NAME,
                             List.of("Empty", "NotReady", "Assigning", "Reconciling", "Stable")));
     private static final String DOMAIN = "kafka";

@@ -28,6 +28,7 @@ import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.CoordinatorTopic;
 import dev.seedlog.server.service.NestedRequests;
 import dev.seedlog.server.service.NewTopicSettings;
+import dev.seedlog.server.service.ShareStateClient;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class GroupService implements BrokerService {
 
     private final BrokerShard shard;
     private final NestedRequests nested;
+    private final ShareStateClient shareStates;
     private final Config config;
     private final GroupCoordinatorMetrics coordinatorMetrics;
     private final UserBudget budget;
@@ -49,7 +51,8 @@ public final class GroupService implements BrokerService {
     private final GroupEnv groupEnv;
 
     /** Creates the service without partitions. {@code nested} creates the internal topics of streams groups. */
-    public GroupService(BrokerShard shard, NestedRequests nested) {
+    public GroupService(BrokerShard shard, NestedRequests nested, ShareStateClient shareStates) {
+        this.shareStates = shareStates;
         this.nested = nested;
         ShardEnv env = shard.env();
         this.shard = shard;
@@ -76,7 +79,11 @@ public final class GroupService implements BrokerService {
 
     @Override
     public void register(ApiTable apis) {
-        GroupApis.register(apis, shard, coordinators);
+        ShareStateChanges changes = new ShareStateChanges(coordinators, shareStates, shard.env().clock());
+        GroupApis.register(apis, shard, coordinators, changes);
+        new ShareGroupHandlers(coordinators, changes, shard.metadata()).register(apis);
+        new ShareOffsetsHandlers(coordinators, changes, shard).register(apis);
+        new DescribeShareGroupOffsetsHandler(coordinators, shareStates, shard).register(apis);
         new ConsumerGroupHandlers(coordinators, groupEnv.settings(), shard.partitions().grants()).register(apis);
         new StreamsGroupHandlers(coordinators, groupEnv.settings(), nested).register(apis);
     }

@@ -65,7 +65,7 @@ final class StreamsGroupHandlers {
                 .filteredBy(StreamsGroupFilters.HEARTBEAT)
                 .failsWithErrorCode(StreamsGroupHeartbeatResponse::ofError).handledBy(this::heartbeat);
         apis.serve(Api.STREAMS_GROUP_DESCRIBE, StreamsGroupDescribeRequest::read)
-                .ownedByShards(new GroupIdSplitter<>(StreamsGroupDescribeRequest::groupIds,
+                .ownedByShards(GroupSplitter.ofIds(StreamsGroupDescribeRequest::groupIds,
                         (request, ids) -> request.toBuilder().groupIds(ids).build(),
                         StreamsGroupDescribeResponse::groups,
                         StreamsGroupHandlers::described))

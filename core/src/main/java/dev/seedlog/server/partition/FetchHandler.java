@@ -20,6 +20,7 @@ import dev.seedlog.request.grant.Authorizer;
 import dev.seedlog.server.quota.ClientQuotas;
 import dev.seedlog.server.quota.LimitedClient;
 import dev.seedlog.server.service.ClusterNodes;
+import dev.seedlog.server.service.LeaderHints;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.extension.Extension;

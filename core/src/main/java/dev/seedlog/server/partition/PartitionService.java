@@ -42,6 +42,11 @@ public final class PartitionService implements BrokerService {
         return all == 0 ? 0 : Math.max(1, all / shard.owners().count());
     }
 
+    /** The reader of this shard's partitions. */
+    public PartitionReader reader() {
+        return reader;
+    }
+
     @Override
     public void register(ApiTable apis) {
         PartitionApis.register(apis, shard, new FetchHandler(shard.partitions(), reader, sessions, fetches,

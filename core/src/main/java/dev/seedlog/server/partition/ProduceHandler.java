@@ -23,6 +23,7 @@ import dev.seedlog.replica.leader.TransactionVerification;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Grant;
 import dev.seedlog.server.service.ClusterNodes;
+import dev.seedlog.server.service.LeaderHints;
 import dev.seedlog.server.service.TransactionProtocol;
 import dev.seedlog.server.service.TransactionVerifier;
 import dev.seedlog.wire.ErrorCode;

@@ -1,6 +1,7 @@
 package dev.seedlog.server.pipeline;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.InternalTopics;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the shard that owns a partition or group. If it does not exist, this shard returns the error. */
@@ -19,9 +20,16 @@ public interface ShardOwnership {
      */
     int ofPartition(Uuid topicId, @Nullable String topic, int partition);
 
+    /** The shard of the coordinator for a key in an internal topic. */
+    int ofCoordinator(String internalTopic, String key);
+
     /** The shard of a group's coordinator. */
-    int ofGroup(String groupId);
+    default int ofGroup(String groupId) {
+        return ofCoordinator(InternalTopics.CONSUMER_OFFSETS, groupId);
+    }
 
     /** The shard of a transaction coordinator. */
-    int ofTransactionalId(String transactionalId);
+    default int ofTransactionalId(String transactionalId) {
+        return ofCoordinator(InternalTopics.TRANSACTION_STATE, transactionalId);
+    }
 }

@@ -84,13 +84,8 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
         }
 
         @Override
-        public int ofGroup(String groupId) {
-            return partOf(groupId);
-        }
-
-        @Override
-        public int ofTransactionalId(String transactionalId) {
-            return partOf(transactionalId);
+        public int ofCoordinator(String internalTopic, String key) {
+            return partOf(key);
         }
     }
 }

@@ -2,13 +2,12 @@ package dev.seedlog.server.shard;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.coordinator.CoordinatorRuntime;
-import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataView;
 import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the shard of a partition, or of the coordinator of a group or transactional id. */
+/** Finds the shard of a partition, or of the coordinator of a key. */
 public final class RequestOwnership implements ShardOwnership {
 
     private final PartitionOwners owners;
@@ -38,16 +37,7 @@ public final class RequestOwnership implements ShardOwnership {
     }
 
     @Override
-    public int ofGroup(String groupId) {
-        return ofKey(groupId, InternalTopics.CONSUMER_OFFSETS);
-    }
-
-    @Override
-    public int ofTransactionalId(String transactionalId) {
-        return ofKey(transactionalId, InternalTopics.TRANSACTION_STATE);
-    }
-
-    private int ofKey(String key, String topic) {
+    public int ofCoordinator(String topic, String key) {
         int partition = CoordinatorRuntime.partitionFor(metadata.image(), topic, key);
         return partition == CoordinatorRuntime.NO_PARTITION ? owners.self() : owners.of(topic, partition);
     }

@@ -113,8 +113,18 @@ public final class ShardRequests {
 
     /** Handles a request of another API on the first shard, as a part of a client's request. */
     public void askFirstShard(RequestContext context, Api api, WireMessage request, Consumer<WireMessage> then) {
-        RequestHeader header =
-                context.header().toBuilder().requestApiKey(api.id()).requestApiVersion(api.highestVersion()).build();
+        askPart(ApiRouting.FIRST_SHARD, context,
+                context.header().toBuilder().requestApiKey(api.id()).requestApiVersion(api.highestVersion()).build(),
+                request, then);
+    }
+
+    /** Has any shard handle a decoded request without views, and passes its response to the caller. */
+    public void askShard(int shard, RequestContext context, WireMessage request, Consumer<WireMessage> then) {
+        askPart(shard, context, context.header(), request, then);
+    }
+
+    private void askPart(int shard, RequestContext context, RequestHeader header, WireMessage request,
+            Consumer<WireMessage> then) {
         ForwardedRequest.Sender sender = new ForwardedRequest.Sender() {
             @Override
             public void onResponse(@Nullable WireMessage response) {
@@ -126,16 +136,15 @@ public final class ShardRequests {
                 context.disconnect(why);
             }
         };
-        context.hold(ResponseMemory.of(request, api.highestVersion(), Long.MAX_VALUE));
-        if (self() == ApiRouting.FIRST_SHARD) {
+        context.hold(ResponseMemory.of(request, header.requestApiVersion(), Long.MAX_VALUE));
+        if (self() == shard) {
             ForwardedRequest source = ForwardedRequest.of(context, context.client(), sender);
             context.whenAbandoned(source::abandon);
             own.serve(source, header, request);
         } else {
             long number = register(context, sender);
-            context.whenAbandoned(() -> abandon(ApiRouting.FIRST_SHARD, number));
-            mailbox.send(ApiRouting.FIRST_SHARD,
-                    new RequestMessage.Part(number, context.client(), header, request, List.of()));
+            context.whenAbandoned(() -> abandon(shard, number));
+            mailbox.send(shard, new RequestMessage.Part(number, context.client(), header, request, List.of()));
         }
     }
 

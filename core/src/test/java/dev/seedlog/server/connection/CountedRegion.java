@@ -36,6 +36,11 @@ public final class CountedRegion implements FileRegion {
     }
 
     @Override
+    public FileRegion slice(int from, int lengthBytes) {
+        throw new AssertionError("a connection sends whole regions");
+    }
+
+    @Override
     public void retain() {
         references++;
     }

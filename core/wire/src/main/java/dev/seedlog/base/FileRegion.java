@@ -20,6 +20,9 @@ public interface FileRegion {
      */
     int read(int from, MutableDirectBuffer target, int offset, int length);
 
+    /** A part of this region, with a reference of its own. It is valid as long as this region would be. */
+    FileRegion slice(int from, int lengthBytes);
+
     /** Adds a reference. */
     void retain();
 

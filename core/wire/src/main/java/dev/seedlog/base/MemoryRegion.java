@@ -25,6 +25,11 @@ public record MemoryRegion(BufferSlice bytes) implements FileRegion {
     }
 
     @Override
+    public FileRegion slice(int from, int lengthBytes) {
+        return new MemoryRegion(bytes.slice(from, lengthBytes));
+    }
+
+    @Override
     public void retain() {
         // The garbage collector counts the references.
     }

@@ -44,6 +44,11 @@ class WireWriterTest {
         }
 
         @Override
+        public FileRegion slice(int from, int lengthBytes) {
+            return new Promise(lengthBytes);
+        }
+
+        @Override
         public void retain() {
         }
 

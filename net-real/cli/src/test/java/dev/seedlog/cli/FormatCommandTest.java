@@ -68,7 +68,8 @@ class FormatCommandTest {
         long withoutStreams = formattedSize("b", "--feature", "streams.version=0");
 
         assertTrue(withoutStreams < asNew, withoutStreams + " and " + asNew);
-        assertEquals(withoutStreams, formattedSize("c", "--release-version", "4.1"));
+        assertEquals(formattedSize("c", "--feature", "streams.version=0", "--feature", "share.version=0"),
+                formattedSize("e", "--release-version", "4.1"));
         assertEquals(asNew, formattedSize("d", "--release-version", "4.2"));
     }
 
@@ -105,7 +106,7 @@ class FormatCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--cluster-id|", "--cluster-id|a b", "--cluster-id|mine|--standalone",
-        "--cluster-id|mine|--release-version|2.8", "--cluster-id|mine|--feature|share.version=1",
+        "--cluster-id|mine|--release-version|2.8", "--cluster-id|mine|--feature|share.version=3",
         "--cluster-id|mine|--feature|eligible.leader.replicas.version"})
     void invalidUsageIsOneLine(String arguments) {
         String[] all = (arguments + "|--dir|" + folder.resolve("data")).split("\\|");

@@ -6,6 +6,7 @@ import dev.seedlog.real.base.NioViews;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.agrona.MutableDirectBuffer;
 
@@ -32,10 +33,14 @@ public final class RealFileRegion implements FileRegion {
     private volatile int references = 1;
 
     RealFileRegion(SharedFile file, long position, int sizeBytes) {
+        this(file, position, sizeBytes, file.generation());
+    }
+
+    private RealFileRegion(SharedFile file, long position, int sizeBytes, long generation) {
         this.file = file;
         this.position = position;
         this.sizeBytes = sizeBytes;
-        this.generation = file.generation();
+        this.generation = generation;
         file.retain();
     }
 
@@ -114,6 +119,13 @@ public final class RealFileRegion implements FileRegion {
 
     boolean isOf(SharedFile other) {
         return file == other;
+    }
+
+    @Override
+    public FileRegion slice(int from, int lengthBytes) {
+        requireHeld();
+        Objects.checkFromIndexSize(from, lengthBytes, sizeBytes);
+        return new RealFileRegion(file, position + from, lengthBytes, generation);
     }
 
     @Override

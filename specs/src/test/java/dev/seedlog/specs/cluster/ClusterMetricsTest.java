@@ -12,8 +12,12 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.AlterShareGroupOffsetsRequest;
+import dev.seedlog.wire.message.AlterShareGroupOffsetsResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetCommitResponse;
+import dev.seedlog.wire.message.ShareFetchRequest;
+import dev.seedlog.wire.message.ShareFetchResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -114,6 +118,7 @@ class ClusterMetricsTest {
         topic.produceAll(1, 1);
         commit(cluster.coordinatorOf("readers").id(), "readers", "orders", 0);
         cluster.awaitUntil("the lag is known", () -> prometheusText().contains("kafka_consumergroup_lag{"));
+        loadSharePartition(topic);
         String metrics = prometheusText();
         for (String file : List.of("grafana-dashboard.json", "prometheus-alerts.yml")) {
             String text = Files.readString(Path.of("../net-real/cli/src/main/dist/monitoring", file));
@@ -122,6 +127,18 @@ class ClusterMetricsTest {
             names.forEach(name -> assertTrue(metrics.contains("\n" + name + "{") || metrics.contains("\n" + name + " "),
                     file + " names " + name));
         }
+    }
+
+    private void loadSharePartition(TopicClient topic) {
+        var start = AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic.builder().topicName(topic.name())
+                .partitions(List
+                        .of(AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition.builder().build()));
+        cluster.coordinatorOf("workers").call(Api.ALTER_SHARE_GROUP_OFFSETS, 0, AlterShareGroupOffsetsRequest.builder()
+                .groupId("workers").topics(List.of(start.build())).build(), AlterShareGroupOffsetsResponse::read);
+        var fetched = ShareFetchRequest.FetchTopic.builder().topicId(topic.id())
+                .partitions(List.of(ShareFetchRequest.FetchPartition.builder().build()));
+        cluster.node(1).connect().call(Api.SHARE_FETCH, 2, ShareFetchRequest.builder().groupId("workers").memberId("a")
+                .maxRecords(1).maxWaitMs(5_000).topics(List.of(fetched.build())).build(), ShareFetchResponse::read);
     }
 
     private String prometheusText() {

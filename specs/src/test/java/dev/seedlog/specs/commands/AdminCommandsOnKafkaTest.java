@@ -71,8 +71,8 @@ class AdminCommandsOnKafkaTest {
             awaitOutput("status", "\"active_controller\":1");
             awaitOutput("status", "\"lag\":0,\"software\":\"Kafka\"");
             for (String source : List.of("-b " + servers, "-c " + folder.resolve("server.properties"))) {
-                String findings = run("migrate check " + source).fails(ExitStatus.VIOLATION, "1 obstacle").out();
-                assertTrue(findings.contains("disable --feature share.version"), findings);
+                String findings = run("migrate check " + source).succeeds().out();
+                assertTrue(findings.contains("ready"), findings);
             }
         }
     }

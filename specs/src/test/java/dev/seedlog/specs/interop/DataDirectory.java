@@ -22,9 +22,6 @@ import kafka.tools.StorageTool;
 /** A data directory that Apache Kafka and Seedlog use in turn, each as a process of its own. */
 public final class DataDirectory {
 
-    /** The features with the levels that Seedlog supports. Without them, Kafka would finalize higher levels. */
-    public static final List<String> SUPPORTED_FEATURES = List.of("--feature",
-            "share.version=0");
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
 
     private final Path folder;

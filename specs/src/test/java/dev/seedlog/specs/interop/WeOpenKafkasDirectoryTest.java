@@ -8,10 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +30,7 @@ class WeOpenKafkasDirectoryTest {
         DataDirectory directory = new DataDirectory(folder)
                 .set("metadata.log.max.record.bytes.between.snapshots", "1000")
                 .set("authorizer.class.name", AUTHORIZER).set("super.users", "User:ANONYMOUS");
-        List<String> options = new ArrayList<>(DataDirectory.SUPPORTED_FEATURES);
-        options.addAll(List.of("--add-scram", "SCRAM-SHA-256=[name=alice,password=secret]"));
+        List<String> options = new ArrayList<>(List.of("--add-scram", "SCRAM-SHA-256=[name=alice,password=secret]"));
         if (dynamicVoters) {
             options.add("--standalone");
         } else {
@@ -63,34 +58,6 @@ class WeOpenKafkasDirectoryTest {
         try (ForkedJvm kafka = directory.startKafka()) {
             story.check();
             security.check();
-        }
-    }
-
-    @Test
-    void rejectsUnsupportedFeaturesWithoutChangingFiles() {
-        DataDirectory directory = new DataDirectory(folder);
-        directory.formatByKafka(List.of("--standalone"));
-        var before = directory.contents();
-        try (ForkedJvm seedlog = directory.runSeedlog()) {
-            assertEquals(2, seedlog.awaitStatus(), seedlog.output());
-            assertTrue(seedlog.output().contains("share.version=2"), seedlog.output());
-        }
-        assertEquals(before, directory.contents());
-    }
-
-    @Test
-    void onlyTheFinalFeatureLevelsCount() throws Exception {
-        DataDirectory directory = new DataDirectory(folder);
-        directory.formatByKafka(List.of("--standalone"));
-        try (ForkedJvm kafka = directory.startKafka()) {
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", directory.bootstrap()))) {
-                FeatureUpdate disable = new FeatureUpdate((short) 0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
-                admin.updateFeatures(Map.of("share.version", disable), new UpdateFeaturesOptions()).all().get();
-            }
-            kafka.terminate();
-        }
-        try (ForkedJvm seedlog = directory.startSeedlog()) {
-            assertEquals(0, seedlog.terminate(), seedlog.output());
         }
     }
 

@@ -22,13 +22,6 @@ import org.junit.jupiter.api.Test;
 /** A node serves every stable version of every API, except those that this test lists. */
 class ServedApisTest {
 
-    /** The APIs of share groups (KIP-932). */
-    private static final Set<Api> MISSING = EnumSet.of(
-            Api.SHARE_GROUP_HEARTBEAT, Api.SHARE_GROUP_DESCRIBE, Api.SHARE_FETCH, Api.SHARE_ACKNOWLEDGE,
-            Api.INITIALIZE_SHARE_GROUP_STATE, Api.READ_SHARE_GROUP_STATE, Api.WRITE_SHARE_GROUP_STATE,
-            Api.DELETE_SHARE_GROUP_STATE, Api.READ_SHARE_GROUP_STATE_SUMMARY,
-            Api.DESCRIBE_SHARE_GROUP_OFFSETS, Api.ALTER_SHARE_GROUP_OFFSETS,
-            Api.DELETE_SHARE_GROUP_OFFSETS);
     /** The APIs that only brokers serve, although their definitions name controllers, too. */
     private static final Set<Api> MISSING_ON_CONTROLLERS =
             EnumSet.of(Api.DESCRIBE_DELEGATION_TOKEN, Api.DESCRIBE_USER_SCRAM_CREDENTIALS);
@@ -37,7 +30,7 @@ class ServedApisTest {
     @Test
     void eachListenerServesAllStableVersions() throws Exception {
         try (RealCluster cluster = ClusterDriver.real().start()) {
-            assertEquals(stable(Api::onBroker, MISSING), told(cluster.node(1).address().port()));
+            assertEquals(stable(Api::onBroker, Set.of()), told(cluster.node(1).address().port()));
             assertEquals(stable(Api::onController, MISSING_ON_CONTROLLERS),
                     told(cluster.node(1).controllerAddress().port()));
             cluster.node(1).stop();

@@ -50,7 +50,6 @@ import org.apache.kafka.raft.DynamicVoters;
 import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.FileQuorumStateStore;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
-import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.FileRawSnapshotReader;
 import org.apache.kafka.snapshot.RecordsSnapshotReader;
@@ -81,15 +80,6 @@ class KafkaDirectoryTest {
     }
 
     /** Turns off what is not implemented here. */
-    private static Formatter withoutOtherFeatures(Formatter formatter) {
-        for (Feature feature : Feature.PRODUCTION_FEATURES) {
-            if (!feature.featureName().equals("kraft.version")) {
-                formatter.setFeatureLevel(feature.featureName(), (short) 0);
-            }
-        }
-        return formatter;
-    }
-
     /** Starts a node on a copy of the directory that Kafka has formatted. */
     private void startOnCopy(SimulatedNode target) {
         target.run((env, control) -> new ToolShard(() -> {
@@ -109,7 +99,7 @@ class KafkaDirectoryTest {
 
     @Test
     void aStaticVoterStartsOnAFormattedDirectory() throws Exception {
-        withoutOtherFeatures(formatter()).run();
+        formatter().run();
         node.config("controller.quorum.voters", STATIC_VOTERS);
         startOnCopy(node);
         assertIsActiveWithDirectory(Uuid.ZERO);
@@ -119,7 +109,7 @@ class KafkaDirectoryTest {
     /** Kafka 4.4 has these records in the snapshot at offset 0, which is no committed state (KIP-1170). */
     @Test
     void theFirstLeaderAppendsTheRecordsThatKafkaHasFormatted() throws Exception {
-        withoutOtherFeatures(formatter()).setReleaseVersion(org.apache.kafka.server.common.MetadataVersion.IBP_4_3_IV0)
+        formatter().setReleaseVersion(org.apache.kafka.server.common.MetadataVersion.IBP_4_3_IV0)
                 .setFeatureLevel("group.version", (short) 1).run();
         node.config("controller.quorum.voters", STATIC_VOTERS);
         startOnCopy(node);
@@ -131,7 +121,7 @@ class KafkaDirectoryTest {
 
     @Test
     void aDynamicVoterStartsOnAFormattedDirectory() throws Exception {
-        withoutOtherFeatures(formatter()).setHasDynamicQuorum(true)
+        formatter().setHasDynamicQuorum(true)
                 .setInitialControllers(DynamicVoters.parse("1@broker:9093:" + DIRECTORY_ID)).run();
         node.config("controller.quorum.bootstrap.servers", "broker:9093");
         startOnCopy(node);
@@ -139,19 +129,17 @@ class KafkaDirectoryTest {
     }
 
     @Test
-    void featuresThatAreNotImplementedAreRejectedByName() throws Exception {
+    void theDefaultFeaturesOfKafkaAreServed() throws Exception {
         formatter().run();
         node.config("controller.quorum.voters", STATIC_VOTERS);
         startOnCopy(node);
-        node.awaitExit().retire();
-        assertEquals(2, node.exitStatus());
-        assertTrue(node.exitReason().matches("node 1 .*Apache Kafka.*share.version=2.*kafka-features.sh.*"),
-                node.exitReason());
+        assertEquals(2, node.awaitServing().metadata().features().level("share.version"));
     }
 
     @Test
     void theFeaturesOfABrokersDirectoryAreThoseOfTheClusterThatItJoins() throws Exception {
-        try (SimulatedCluster joined = ClusterDriver.simulated(2).controllers(1).brokers(1).build()) {
+        try (SimulatedCluster joined =
+                ClusterDriver.simulated(2).feature("share.version", 0).controllers(1).brokers(1).build()) {
             joined.node(1).format().start();
             formatter().setNodeId(2).setClusterId(joined.clusterId()).run();
             startOnCopy(joined.node(2));
@@ -171,18 +159,18 @@ class KafkaDirectoryTest {
 
             broker.start().awaitExit().retire();
 
-            assertTrue(broker.exitReason().contains("share.version=1"), broker.exitReason());
+            assertTrue(broker.exitReason().contains("share.version=3"), broker.exitReason());
             assertEquals(before, broker.disk().names(DATA, true));
         }
     }
 
-    /** Appends a record that enables a feature to the metadata log of a stopped node. */
+    /** Appends a record with an unknown level of a feature to the metadata log of a stopped node. */
     private static void appendFeature(SimulatedNode target, Disk disk, String feature) {
         String path = DATA + "/" + PARTITION + "/00000000000000000000.log";
         byte[] log = target.disk().content(path);
         RecordBatch last = MemoryRecords.readableRecords(ByteBuffer.wrap(log)).lastBatch().orElseThrow();
         ApiMessageAndVersion record = new ApiMessageAndVersion(
-                new FeatureLevelRecord().setName(feature).setFeatureLevel((short) 1), (short) 0);
+                new FeatureLevelRecord().setName(feature).setFeatureLevel((short) 3), (short) 0);
         ObjectSerializationCache cache = new ObjectSerializationCache();
         ByteBuffer value = ByteBuffer.allocate(MetadataRecordSerde.INSTANCE.recordSize(record, cache));
         MetadataRecordSerde.INSTANCE.write(record, cache, new ByteBufferAccessor(value));

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.seedlog.specs.interop.DataDirectory;
 import dev.seedlog.specs.interop.ForkedJvm;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -46,9 +45,7 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
     void groupsKeepTheirEpochsAndAssignments(boolean isKafkaFirst) throws Exception {
         directory = new DataDirectory(folder).withoutGroupDelays().set("broker.rack", "east")
                 .set("group.streams.num.standby.replicas", "1");
-        List<String> options = new ArrayList<>(DataDirectory.SUPPORTED_FEATURES);
-        options.add("--standalone");
-        directory.formatByKafka(options);
+        directory.formatByKafka(List.of("--standalone"));
         List<JsonNode> groups = on(isKafkaFirst, () -> {
             createGroups();
             return describe();

@@ -7,7 +7,6 @@ import dev.seedlog.specs.interop.ForkedJvm;
 import java.io.EOFException;
 import java.net.SocketException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,9 +62,7 @@ final class RespondingCluster implements AutoCloseable {
     void begin() {
         try {
             if (isKafka) {
-                List<String> options = new ArrayList<>(DataDirectory.SUPPORTED_FEATURES);
-                options.add("--standalone");
-                directory.formatByKafka(options);
+                directory.formatByKafka(List.of("--standalone"));
             }
             process = isKafka ? directory.startKafka() : directory.startSeedlog();
             sample = new SampleCluster(directory.bootstrap());

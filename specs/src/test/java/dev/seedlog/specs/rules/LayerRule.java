@@ -21,7 +21,7 @@ final class LayerRule extends ArchCondition<JavaClass> {
     /** The layers from left to right. The packages in one string do not use each other. */
     private static final String[] LEFT_TO_RIGHT = {
         "base", "metric", "env", "wire", "record", "log", "raft metadata", "tier machine", "request",
-        "controller replica group txn", "forwarding", "coordinator quorum", "server client", "node"
+        "controller replica group share txn", "forwarding", "coordinator quorum", "server client", "node"
     };
 
     private static final Map<String, Set<String>> USES = uses();

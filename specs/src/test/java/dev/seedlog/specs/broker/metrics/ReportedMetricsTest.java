@@ -26,8 +26,10 @@ import javax.management.ObjectName;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -61,13 +63,22 @@ class ReportedMetricsTest extends RealSingleNodeTest {
                     .all()
                     .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("t", 0), 0L)).all()
+                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("t", "value")).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
         try (KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+                KafkaShareConsumer<String, String> worker = new KafkaShareConsumer<>(
+                        Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers(), "group.id", "workers"),
+                        new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of("t"));
+            while (worker.poll(Duration.ofSeconds(1)).isEmpty()) {
+                assertTrue(node.isRunning());
+            }
             consumer.subscribe(List.of("t"));
             while (consumer.poll(Duration.ofSeconds(1)).isEmpty()) {
                 assertTrue(node.isRunning());

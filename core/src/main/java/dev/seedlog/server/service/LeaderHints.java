@@ -1,10 +1,9 @@
-package dev.seedlog.server.partition;
+package dev.seedlog.server.service;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
-import dev.seedlog.server.service.ClusterNodes;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The current leaders in error responses (KIP-951), so that clients need not request metadata first. They are from this
  * broker's metadata. The client compares the leader epoch with the one that it knows.
  */
-final class LeaderHints {
+public final class LeaderHints {
 
     private final MetadataImage image;
     private final String listener;
@@ -23,18 +22,18 @@ final class LeaderHints {
     private @Nullable TreeSet<Integer> leaders;
 
     /** Creates the hints for a response to a client of this listener. */
-    LeaderHints(MetadataImage image, String listener) {
+    public LeaderHints(MetadataImage image, String listener) {
         this.image = image;
         this.listener = listener;
     }
 
     /** Whether the error means that the client needs another leader or leader epoch. */
-    static boolean wantedFor(short error) {
+    public static boolean wantedFor(short error) {
         return error == ErrorCode.NOT_LEADER_OR_FOLLOWER.code() || error == ErrorCode.FENCED_LEADER_EPOCH.code();
     }
 
     /** The partition with its leader, or null if it is unknown. */
-    @Nullable PartitionImage of(Uuid topicId, @Nullable String topic, int partition) {
+    public @Nullable PartitionImage of(Uuid topicId, @Nullable String topic, int partition) {
         TopicImage known = topicId.isZero() ? topic == null ? null : image.topics().topic(topic)
                 : image.topics().topic(topicId);
         PartitionImage found = known == null ? null : known.partition(partition);
@@ -46,7 +45,7 @@ final class LeaderHints {
     }
 
     /** The addresses of the leaders in the hints, except fenced ones and those without the listener. */
-    List<ClusterNodes.Node> nodes() {
+    public List<ClusterNodes.Node> nodes() {
         if (leaders == null) {
             return List.of();
         }

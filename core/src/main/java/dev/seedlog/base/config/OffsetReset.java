@@ -1,0 +1,35 @@
+package dev.seedlog.base.config;
+
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of {@code share.auto.offset.reset}: where a share group begins in a partition that it has never read.
+ *
+ * @param durationMs the age of the first record, for BY_DURATION
+ */
+public record OffsetReset(Strategy strategy, long durationMs) {
+
+    private static final String BY_DURATION = "by_duration:";
+
+    /** The kinds of values. */
+    public enum Strategy {
+        LATEST, EARLIEST, BY_DURATION
+    }
+
+    /** Parses {@code latest}, {@code earliest} or {@code by_duration:PnDTnHnMn.nS}; null if it is none of them. */
+    public static @Nullable OffsetReset parse(String value) {
+        String text = value.strip();
+        if (!text.startsWith(BY_DURATION)) {
+            return text.equals("latest") ? new OffsetReset(Strategy.LATEST, 0)
+                    : text.equals("earliest") ? new OffsetReset(Strategy.EARLIEST, 0) : null;
+        }
+        try {
+            Duration duration = Duration.parse(text.substring(BY_DURATION.length()));
+            return duration.isNegative() ? null : new OffsetReset(Strategy.BY_DURATION, duration.toMillis());
+        } catch (DateTimeParseException | ArithmeticException e) {
+            return null;
+        }
+    }
+}

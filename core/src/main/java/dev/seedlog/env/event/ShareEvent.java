@@ -1,0 +1,42 @@
+package dev.seedlog.env.event;
+
+import dev.seedlog.base.TopicPartition;
+import org.slf4j.Logger;
+
+/** An event of a share partition at its leader. The subject is its group. */
+public sealed interface ShareEvent extends LoggedEvent, Event.Summarized {
+
+    TopicPartition partition();
+
+    @Override
+    default void log(Logger to) {
+        to.debug("Group {}: {}", subject().name(), summary());
+    }
+
+    /** The leader has read the state from the share coordinator. */
+    record PartitionLoaded(Subject subject, TopicPartition partition, int stateEpoch, long startOffset, long endOffset)
+            implements ShareEvent {
+        @Override
+        public String summary() {
+            return partition + " loaded in state epoch " + stateEpoch + ", from offset " + startOffset + " to "
+                    + endOffset;
+        }
+    }
+
+    /** The leader has dropped the state with its locks. */
+    record PartitionUnloaded(Subject subject, TopicPartition partition, long startOffset, String reason)
+            implements ShareEvent {
+        @Override
+        public String summary() {
+            return partition + " unloaded at offset " + startOffset + ", because " + reason;
+        }
+    }
+
+    /** Members have not acknowledged records in time. */
+    record LocksExpired(Subject subject, TopicPartition partition, long count) implements ShareEvent {
+        @Override
+        public String summary() {
+            return "the locks of " + count + " records of " + partition + " expired";
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.seedlog.group.share;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.group.DynamicGroupConfig;
+import dev.seedlog.group.modern.ModernGroupConfig;
+
+/**
+ * The settings of share groups. A group can override these defaults under their names without "group.":
+ * <ul>
+ * <li>{@code group.share.session.timeout.ms}, from {@code group.share.min.session.timeout.ms} to
+ *     {@code group.share.max.session.timeout.ms};
+ * <li>{@code group.share.heartbeat.interval.ms}, from {@code group.share.min.heartbeat.interval.ms} to
+ *     {@code group.share.max.heartbeat.interval.ms};
+ * <li>{@code group.share.assignment.interval.ms}, from {@code group.share.min.assignment.interval.ms} to
+ *     {@code group.share.max.assignment.interval.ms}.
+ * </ul>
+ * {@code group.share.max.size} is the same for all groups.
+ */
+final class ShareGroupConfig extends ModernGroupConfig {
+
+    ShareGroupConfig(DynamicGroupConfig settings) {
+        super(settings, ShareGroup.TYPE_NAME);
+    }
+
+    /** {@code group.share.initialize.retry.interval.ms}: the wait for the result of a {@link StateChange}. */
+    int stateChangeTimeoutMs() {
+        return settings().broker().getInt(BrokerConfigKeys.GROUP_SHARE_INITIALIZE_RETRY_INTERVAL_MS);
+    }
+}

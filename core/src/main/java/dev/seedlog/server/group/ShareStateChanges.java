@@ -1,0 +1,83 @@
+package dev.seedlog.server.group;
+
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.coordinator.CoordinatorRuntime;
+import dev.seedlog.env.Clock;
+import dev.seedlog.group.GroupRecord;
+import dev.seedlog.group.machine.GroupMachine;
+import dev.seedlog.group.share.ShareGroups;
+import dev.seedlog.group.share.StateChange;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.machine.Reply;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.server.service.ShareStateClient;
+import dev.seedlog.share.ShareState;
+import dev.seedlog.share.StateApi;
+import dev.seedlog.share.StateApis;
+import dev.seedlog.share.StateItem;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the {@link StateChange}s of share groups to the share coordinators, and records their results. */
+final class ShareStateChanges {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ShareStateChanges.class);
+
+    private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
+    private final ShareStateClient states;
+    private final Clock clock;
+    private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
+
+    ShareStateChanges(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, ShareStateClient states,
+            Clock clock) {
+        this.coordinators = coordinators;
+        this.states = states;
+        this.clock = clock;
+    }
+
+    /**
+     * Runs a change to its end, also if its client disconnects.
+     *
+     * @param reply receives the result of each partition, when the group has recorded them
+     */
+    void run(StateChange change, Reply<SortedMap<TopicPartitionId, StateItem>> reply) {
+        SortedMap<TopicPartitionId, ShareState> sent = new TreeMap<>();
+        change.startOffsets().forEach((id, offset) -> sent.put(id, ShareState.initial(change.stateEpoch(), offset)));
+        StateApi<?, ?> api = change.kind() == StateChange.Kind.INITIALIZE ? StateApis.INITIALIZE : StateApis.DELETE;
+        states.callAll(api, change.groupId(), sent, results -> {
+            Set<TopicPartitionId> failed = new TreeSet<>();
+            results.values().stream().filter(each -> each.rejection() != null).forEach(each -> failed.add(each.id()));
+            coordinators.submit(change.groupId(), groups -> groups.of(ShareGroups.class).end(change, failed),
+                    Reply.<Void>of(nothing -> reply.respond(results), reply::reject));
+        });
+    }
+
+    /** Runs the change that a heartbeat has begun. After a failure, a later heartbeat begins it again. */
+    void runUnattended(StateChange change) {
+        run(change, Reply.of(results -> firstError(results.values()).ifPresent(error -> warnings.add(clock.nanoTime(),
+                "Could not initialize share partitions, so their members wait: " + error.error(),
+                " (group " + change.groupId() + (error.message() == null ? ")" : "; " + error.message() + ")"))),
+                rejection -> LOG.debug("Group {}: initialization not recorded: {}", change.groupId(), rejection)));
+    }
+
+    /** Deletes all states of an empty share group. For any other group, {@code then} runs at once. */
+    void deleteAll(String groupId, Runnable then, Consumer<Rejection> onRejection) {
+        coordinators.submit(groupId, groups -> groups.of(ShareGroups.class).deleteAllOffsets(groupId),
+                Reply.of(needed -> needed.ifPresentOrElse(
+                        change -> run(change, Reply.of(results -> firstError(results.values())
+                                .ifPresentOrElse(onRejection, then), onRejection)),
+                        then), onRejection));
+    }
+
+    static Optional<Rejection> firstError(Collection<StateItem> results) {
+        return results.stream().map(StateItem::rejection).filter(Objects::nonNull).findFirst();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.seedlog.server.share;
+
+import dev.seedlog.share.Acquisition;
+
+/**
+ * The room in the response of a share fetch.
+ *
+ * @param minBytes nothing is acquired before the partitions have this many bytes together
+ * @param isEmpty whether the response has no records yet, so that its first batch may exceed {@code maxBytes}
+ * @param heapBytes the memory of the records that it has
+ */
+record AcquireLimits(Acquisition.Limit records, int maxBytes, int minBytes, boolean isEmpty, long heapBytes) {
+
+    boolean hasRoom() {
+        return records.maxRecords() > 0 && maxBytes > 0;
+    }
+
+    AcquireLimits withMinBytes(int value) {
+        return new AcquireLimits(records, maxBytes, value, isEmpty, heapBytes);
+    }
+
+    /** The room after some batches. */
+    AcquireLimits minus(AcquiredBatches batches) {
+        int maxRecords = (int) Math.max(0, records.maxRecords() - batches.count());
+        return new AcquireLimits(new Acquisition.Limit(maxRecords, records.batchSize(), records.mode()),
+                maxBytes - batches.region().sizeBytes(), 0, false, heapBytes + batches.heapBytes());
+    }
+}

@@ -1,0 +1,137 @@
+package dev.seedlog.server.share;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.env.Timer;
+import dev.seedlog.server.service.BrokerShard;
+import java.util.BitSet;
+import java.util.stream.LongStream;
+
+/**
+ * Collects the records of one ShareFetch. A Fetch reads on all shards at once, and drops what exceeds its limits. That
+ * would lock records for a member that never gets them. So this class asks one shard at a time, with the room that is
+ * left. It asks only shards that may have records, and begins with another one each time.
+ *
+ * <p>The fetch is complete when it has records and no further shard has any, when all partitions have an error, or
+ * after max_wait_ms.
+ */
+final class PendingShareFetch {
+
+    private final ShareSessions sessions;
+    private final ShareSession session;
+    private final ShareMember member;
+    private final PendingShareResponse response;
+    private final BitSet toAsk;
+    private final BitSet asked = new BitSet();
+    /** A response has a partition only once, so these shards are not asked again. */
+    private final BitSet delivered = new BitSet();
+    /** The bytes that each shard holds back for min_bytes. */
+    private final long[] waitingBytes;
+    private final Timer wait;
+    private AcquireLimits limits;
+    private int nextShard;
+    private boolean isAsking;
+    private Patience patience = Patience.WAITS;
+
+    /** How much longer the fetch may take. */
+    private enum Patience {
+        /** Until there are records. */
+        WAITS,
+        /** Until the shards were asked that have records now. */
+        EXPIRED,
+        /** Until the current shard has replied. */
+        STOPPED
+    }
+
+    PendingShareFetch(ShareSessions sessions, ShareSession session, ShareRequest request, PendingShareResponse response,
+            AcquireLimits limits, BrokerShard shard) {
+        this.sessions = sessions;
+        this.session = session;
+        this.member = request.member();
+        this.response = response;
+        this.limits = limits;
+        waitingBytes = new long[shard.owners().count()];
+        nextShard = request.epoch() % waitingBytes.length;
+        wait = shard.env().timers().create("share fetch", this::expire);
+        toAsk = session.begin(this);
+    }
+
+    void begin(int maxWaitMs) {
+        if (maxWaitMs > 0) {
+            wait.startIn(Nanos.ofMillis(maxWaitMs));
+            advance();
+        } else {
+            expire();
+        }
+    }
+
+    /** Acquires no more, because the session has ended, has a newer fetch, or has lost its client. */
+    void stop() {
+        if (patience != Patience.STOPPED) {
+            patience = Patience.STOPPED;
+            advance();
+        }
+    }
+
+    private void expire() {
+        patience = Patience.EXPIRED;
+        dropMinBytes();
+        advance();
+    }
+
+    private void dropMinBytes() {
+        limits = limits.withMinBytes(0);
+        for (int shard = 0; shard < waitingBytes.length; shard++) {
+            if (waitingBytes[shard] > 0) {
+                waitingBytes[shard] = 0;
+                toAsk.set(shard);
+            }
+        }
+    }
+
+    void onReady(int shard) {
+        if (patience == Patience.WAITS && !delivered.get(shard)) {
+            toAsk.set(shard);
+            advance();
+        }
+    }
+
+    void onAcquired(int shard, ShareMessage.Acquired result) {
+        isAsking = false;
+        response.add(result);
+        for (AcquiredBatches batches : result.batches()) {
+            limits = limits.minus(batches);
+            delivered.set(shard);
+        }
+        // A shard that has only skipped markers and aborted records may have more.
+        toAsk.set(shard, !delivered.get(shard) && result.hasMore() && patience == Patience.WAITS);
+        waitingBytes[shard] = result.waitingBytes();
+        if (LongStream.of(waitingBytes).sum() >= limits.minBytes()) {
+            dropMinBytes();
+        }
+        advance();
+    }
+
+    private void advance() {
+        if (isAsking) {
+            return;
+        }
+        if (patience != Patience.STOPPED && limits.hasRoom() && !toAsk.isEmpty()) {
+            ask(toAsk.nextSetBit(nextShard) >= 0 ? toAsk.nextSetBit(nextShard) : toAsk.nextSetBit(0));
+        } else if (patience != Patience.WAITS || !limits.isEmpty() || response.failedPartitions() >= session.size()) {
+            patience = Patience.STOPPED;
+            wait.stop();
+            session.onComplete(this);
+            response.onPartComplete();
+        }
+    }
+
+    private void ask(int shard) {
+        boolean isFirst = !asked.get(shard);
+        isAsking = true;
+        asked.set(shard);
+        toAsk.clear(shard);
+        nextShard = shard + 1;
+        sessions.acquire(shard, this,
+                callId -> new ShareMessage.Acquire(callId, session.id(), member, limits, isFirst));
+    }
+}

@@ -1,0 +1,204 @@
+package dev.seedlog.server.share;
+
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.AclOperation;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.replica.PartitionLookup;
+import dev.seedlog.replica.metrics.TopicMeter;
+import dev.seedlog.request.grant.Grant;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions of a share session on one shard. Each is in one of three places: ready for the next fetch, parked at
+ * its {@link SharePartition} until that has records, or failed until the next request. So a fetch costs only what has
+ * changed.
+ */
+final class ShareSessionPart {
+
+    private final PartitionLookup lookup;
+    private final SharePartitions partitions;
+    private final BatchAcquirer acquirer;
+    private final Runnable announce;
+    private final Map<TopicPartitionId, Subscription> subscriptions = new LinkedHashMap<>();
+    /** A partition that was read goes to the end, so that all get their turn. */
+    private final Set<Subscription> ready = new LinkedHashSet<>();
+    private final Set<Subscription> failed = new LinkedHashSet<>();
+    private ShareMember member;
+    /** Whether the session knows that it has to ask this shard. */
+    private boolean isAnnounced = true;
+
+    /** One partition of the session. */
+    private final class Subscription implements SharePartition.Subscriber {
+        private final TopicPartitionId id;
+        private @Nullable SharePartition partition;
+        private @Nullable Grant grant;
+        private long ticket;
+
+        private Subscription(TopicPartitionId id) {
+            this.id = id;
+        }
+
+        @Override
+        public void wake() {
+            ready.add(this);
+            if (!isAnnounced) {
+                isAnnounced = true;
+                announce.run();
+            }
+        }
+
+        private void unsubscribe() {
+            if (partition != null) {
+                partition.unsubscribe(this);
+                partition = null;
+            }
+        }
+    }
+
+    /** {@code announce} sends {@link ShareMessage.Ready} to the session. */
+    ShareSessionPart(PartitionLookup lookup, SharePartitions partitions, BatchAcquirer acquirer, ShareMember member,
+            Runnable announce) {
+        this.lookup = lookup;
+        this.partitions = partitions;
+        this.acquirer = acquirer;
+        this.member = member;
+        this.announce = announce;
+    }
+
+    /** The locks in a forgotten partition stay until they are acknowledged or expire, as in Kafka. */
+    void update(List<TopicPartitionId> added, List<TopicPartitionId> forgotten) {
+        added.forEach(id -> subscriptions.computeIfAbsent(id, Subscription::new).wake());
+        for (TopicPartitionId id : forgotten) {
+            Subscription removed = subscriptions.remove(id);
+            if (removed != null) {
+                removed.unsubscribe();
+                ready.remove(removed);
+                failed.remove(removed);
+            }
+        }
+    }
+
+    void close(boolean releasesLocks) {
+        isAnnounced = true;
+        for (Subscription each : subscriptions.values()) {
+            SharePartition partition = releasesLocks ? partitions.find(member.keyOf(each.id)) : null;
+            if (partition != null) {
+                partition.release(member.memberId());
+            }
+            each.unsubscribe();
+        }
+    }
+
+    /** Acquires within the limits of a request. {@code mayCopy} tells whether records may be copied into the heap. */
+    ShareMessage.Acquired acquire(ShareMessage.Acquire request, BooleanSupplier mayCopy) {
+        member = request.member();
+        isAnnounced = true;
+        if (request.retriesFailed()) {
+            ready.addAll(failed);
+            failed.clear();
+        }
+        List<AcquiredBatches> batches = new ArrayList<>(1);
+        Map<TopicPartitionId, Rejection> errors = new TreeMap<>();
+        AcquireLimits limits = request.limits();
+        long availableBytes = limits.minBytes() > 1 ? availableBytes(limits.minBytes(), errors) : Long.MAX_VALUE;
+        boolean isEnough = availableBytes >= limits.minBytes();
+        for (int left = ready.size(); isEnough && left > 0 && limits.hasRoom(); left--) {
+            Subscription next = ready.iterator().next();
+            ready.remove(next);
+            AcquiredBatches acquired = acquire(next, limits, mayCopy, errors);
+            if (acquired != null) {
+                batches.add(acquired);
+                limits = limits.minus(acquired);
+            }
+        }
+        isAnnounced = isEnough && !ready.isEmpty();
+        return new ShareMessage.Acquired(request.callId(), request.sessionId(), batches, errors,
+                isEnough ? 0 : availableBytes, isAnnounced, ready.isEmpty() && failed.isEmpty());
+    }
+
+    /** A partition with too few bytes is parked to learn of more, and stays ready for the end of the wait. */
+    private long availableBytes(int minBytes, Map<TopicPartitionId, Rejection> errors) {
+        long bytes = 0;
+        for (Subscription each : List.copyOf(ready)) {
+            SharePartition partition = withRecords(each, errors);
+            if (partition == null) {
+                ready.remove(each);
+            } else if (bytes < minBytes) {
+                partition.park(each);
+                bytes += acquirer.availableBytes(partition, minBytes);
+            }
+        }
+        return bytes;
+    }
+
+    private @Nullable AcquiredBatches acquire(Subscription subscription, AcquireLimits limits, BooleanSupplier mayCopy,
+            Map<TopicPartitionId, Rejection> errors) {
+        SharePartition partition = withRecords(subscription, errors);
+        if (partition == null) {
+            return null;
+        }
+        BatchAcquirer.Result result = acquirer.acquire(partition, member.memberId(), limits, mayCopy);
+        partition.advance();
+        count(partition, result);
+        if (result.error() != ErrorCode.NONE) {
+            errors.put(subscription.id, Rejection.of(result.error()));
+        }
+        if (result.next() == BatchAcquirer.Next.RETRY_LATER) {
+            failed.add(subscription);
+        } else if (partition.done()
+                || result.next() == BatchAcquirer.Next.READ_AGAIN && partition.hasRecordsFor(subscription.ticket)) {
+            ready.add(subscription);
+        } else {
+            partition.park(subscription);
+        }
+        return result.batches();
+    }
+
+    private void count(SharePartition partition, BatchAcquirer.Result result) {
+        String topic = partition.leader().log().partition().topic();
+        lookup.topicMetrics().mark(topic, TopicMeter.TOTAL_SHARE_FETCH_REQUESTS, 1);
+        if (result.batches() != null) {
+            lookup.topicMetrics().mark(topic, TopicMeter.BYTES_OUT, result.batches().region().sizeBytes());
+        } else if (result.error() != ErrorCode.NONE) {
+            lookup.topicMetrics().mark(topic, TopicMeter.FAILED_SHARE_FETCH_REQUESTS, 1);
+        }
+    }
+
+    /** The share partition, if the member may read it and it has records. Otherwise the subscription waits or fails. */
+    private @Nullable SharePartition withRecords(Subscription subscription, Map<TopicPartitionId, Rejection> errors) {
+        TopicPartitionId id = subscription.id;
+        Grant kept = subscription.grant;
+        subscription.grant = kept != null && kept.isFor(member.client(), AclOperation.READ)
+                ? lookup.grants().renew(kept)
+                : lookup.authorize(member.client(), AclOperation.READ, lookup.nameOf(id.topicId(), null));
+        PartitionLookup.Result found = lookup.find(subscription.grant, id.topicId(), null, id.partitionId());
+        SharePartition partition = subscription.partition;
+        Rejection error = found.error() != ErrorCode.NONE ? Rejection.of(found.error())
+                : partition == null ? null : partition.loadFailure();
+        if (error != null) {
+            subscription.unsubscribe();
+            errors.put(id, error);
+            failed.add(subscription);
+            return null;
+        }
+        if (partition == null || !partition.checkEpoch()) {
+            partition = partitions.findOrLoad(member.keyOf(id), found.requireLeader(), member.client());
+            subscription.partition = partition;
+            subscription.ticket = partition.subscribe();
+        }
+        if (!partition.hasRecordsFor(subscription.ticket)) {
+            partition.park(subscription);
+            return null;
+        }
+        return partition;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.seedlog.server.share;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.NodeTotal;
+import dev.seedlog.env.Shards;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.replica.fetch.CopiesInTransit;
+import dev.seedlog.request.RequestOrigin;
+import dev.seedlog.share.Acknowledgement;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The share sessions of this shard's connections, and their calls to the shards of their partitions. */
+final class ShareSessions {
+
+    private final ShareContext context;
+    private final ShareMailbox mailbox;
+    private final Shards shards;
+    private final CopiesInTransit copies;
+    private final int maxSessions;
+    private final Map<ShareSession.Key, ShareSession> byKey = new LinkedHashMap<>();
+    private final Long2ObjectHashMap<ShareSession> byId = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Consumer<ShareMessage.Acknowledged>> acknowledging = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<PendingShareFetch> acquiring = new Long2ObjectHashMap<>();
+    private long lastNumber;
+
+    ShareSessions(ShareContext context, ShareMailbox mailbox) {
+        this.context = context;
+        this.mailbox = mailbox;
+        this.shards = context.shard().env().shards();
+        this.copies = new CopiesInTransit(shards);
+        // The shards together have at most group.share.max.share.sessions.
+        this.maxSessions = context.shard().node().config().getInt(BrokerConfigKeys.GROUP_SHARE_MAX_SHARE_SESSIONS);
+    }
+
+    @Nullable ShareSession find(ShareSession.Key key) {
+        return byKey.get(key);
+    }
+
+    /** Opens a session in place of the one that the member has; null if the broker has too many. */
+    @Nullable ShareSession open(ShareSession.Key key, RequestOrigin origin) {
+        replace(key);
+        mailbox.sendToOthers(new ShareMessage.Opened(key));
+        if (shards.addTo(NodeTotal.SHARE_SESSIONS, 1) > maxSessions) {
+            shards.addTo(NodeTotal.SHARE_SESSIONS, -1);
+            return null;
+        }
+        ShareSession session = new ShareSession(++lastNumber * mailbox.count() + mailbox.self(), key, origin, context,
+                mailbox, this::remove);
+        byKey.put(key, session);
+        byId.put(session.id(), session);
+        return session;
+    }
+
+    private void replace(ShareSession.Key key) {
+        ShareSession old = byKey.get(key);
+        if (old != null) {
+            old.close(false);
+        }
+    }
+
+    private void remove(ShareSession session) {
+        byKey.remove(session.key());
+        byId.remove(session.id());
+        shards.addTo(NodeTotal.SHARE_SESSIONS, -1);
+    }
+
+    /** Sends acknowledgements to the shard of their partitions. {@code then} receives the errors. */
+    void acknowledge(int shard, ShareMember member, SortedMap<TopicPartitionId, List<Acknowledgement>> acknowledgements,
+            Consumer<ShareMessage.Acknowledged> then) {
+        acknowledging.put(++lastNumber, then);
+        mailbox.send(shard, new ShareMessage.Acknowledge(lastNumber, member, acknowledgements));
+    }
+
+    /** Sends the request that {@code message} creates from a call id. The fetch receives the result. */
+    void acquire(int shard, PendingShareFetch fetch, LongFunction<ShareMessage.Acquire> message) {
+        acquiring.put(++lastNumber, fetch);
+        mailbox.send(shard, message.apply(lastNumber));
+    }
+
+    void onMessage(int from, ShareMessage message) {
+        if (message instanceof ShareMessage.Acquired result) {
+            copies.change(-result.heapBytes());
+            ShareSession session = byId.get(result.sessionId());
+            if (session != null) {
+                session.onAcquired(from, result);
+            }
+            requireNonNull(acquiring.remove(result.callId())).onAcquired(from, result);
+        } else if (message instanceof ShareMessage.Acknowledged result) {
+            requireNonNull(acknowledging.remove(result.callId())).accept(result);
+        } else if (message instanceof ShareMessage.Ready ready && byId.containsKey(ready.sessionId())) {
+            requireNonNull(byId.get(ready.sessionId())).onReady(from);
+        } else if (message instanceof ShareMessage.Opened opened) {
+            replace(opened.key());
+        }
+    }
+
+    List<ShareSession> all() {
+        return List.copyOf(byKey.values());
+    }
+}

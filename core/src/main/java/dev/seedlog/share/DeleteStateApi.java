@@ -1,0 +1,54 @@
+package dev.seedlog.share;
+
+import dev.seedlog.machine.Command;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.message.DeleteShareGroupStateRequest;
+import dev.seedlog.wire.message.DeleteShareGroupStateRequest.DeleteStateData;
+import dev.seedlog.wire.message.DeleteShareGroupStateRequest.PartitionData;
+import dev.seedlog.wire.message.DeleteShareGroupStateResponse;
+import dev.seedlog.wire.message.DeleteShareGroupStateResponse.DeleteStateResult;
+import dev.seedlog.wire.message.DeleteShareGroupStateResponse.PartitionResult;
+import java.util.List;
+
+/** DeleteShareGroupState, with which the group coordinator deletes a state. */
+final class DeleteStateApi extends StateApi<DeleteShareGroupStateRequest, DeleteShareGroupStateResponse> {
+
+    DeleteStateApi() {
+        super(Api.DELETE_SHARE_GROUP_STATE, DeleteShareGroupStateRequest::read,
+                DeleteShareGroupStateResponse::read, DeleteShareGroupStateRequest::groupId);
+    }
+
+    @Override
+    public Command<ShareRecord, ShareState> command(ShareMachine machine, SharePartitionKey key, ShareState sent) {
+        return machine.delete(key);
+    }
+
+    @Override
+    public DeleteShareGroupStateRequest request(String groupId, List<StateItem> items) {
+        return DeleteShareGroupStateRequest.builder().groupId(groupId).topics(byTopic(items,
+                item -> PartitionData.builder().partition(item.partition()).build(),
+                (id, partitions) -> DeleteStateData.builder().topicId(id).partitions(partitions).build())).build();
+    }
+
+    @Override
+    public List<StateItem> items(DeleteShareGroupStateRequest request) {
+        return flatten(request.topics(), DeleteStateData::partitions,
+                (topic, each) -> StateItem.of(topic.topicId(), each.partition(), ShareState.NONE));
+    }
+
+    @Override
+    public DeleteShareGroupStateResponse response(List<StateItem> results) {
+        return DeleteShareGroupStateResponse.builder().results(byTopic(results,
+                item -> PartitionResult.builder().partition(item.partition()).errorCode(item.errorCode())
+                        .errorMessage(item.errorMessage()).build(),
+                (id, partitions) -> DeleteStateResult.builder().topicId(id).partitions(partitions).build()))
+                .build();
+    }
+
+    @Override
+    public List<StateItem> results(DeleteShareGroupStateResponse response) {
+        return flatten(response.results(), DeleteStateResult::partitions,
+                (topic, each) -> StateItem.of(topic.topicId(), each.partition(), ShareState.NONE,
+                        each.errorCode(), each.errorMessage()));
+    }
+}

@@ -1,0 +1,311 @@
+package dev.seedlog.share;
+
+import dev.seedlog.base.Invariant;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a share partition that are being delivered. A consumer group needs one offset for each partition. A
+ * queue needs more, because its members finish their records in any order. So the leader keeps a window:
+ *
+ * <pre>
+ *    done | 7         8..9           10..12      13                | not delivered yet
+ *         | ACQUIRED  ACKNOWLEDGED   AVAILABLE   ACQUIRED          |
+ *         | by A                     1 delivery  by B, 2 deliveries|
+ *         ^ start offset                                           ^ end offset
+ * </pre>
+ *
+ * <p>An {@link Acquisition} locks records for a member and raises their delivery count. The member accepts, releases or
+ * rejects them. A lock that expires counts as a release. A released record at the delivery limit is archived. The
+ * start advances over the records that are done, and the window has a maximum length. So one slow record stops the
+ * partition at last, and the state stays small.
+ *
+ * <p>Locks are not stored, and all other changes are. A change takes effect here at once and gets a number. The caller
+ * writes all {@link #unwritten} changes, one write at a time, and confirms an acknowledgement when its change is
+ * {@link #written}. Nothing is ever rolled back: after a fenced write, the caller drops this object and reads the
+ * state again. Kafka's rollbacks have raced with timeouts and with the log start (KAFKA-19476).
+ *
+ * <p>Invariants:
+ * <ul>
+ * <li>A record has at most one lock, and a record that is done stays done.
+ * <li>A record is acquired again only after its release is stored. So a new leader repeats at most one delivery count.
+ * <li>New records are acquired only within {@code maxLocks} of the stored start, or up to the end of such a batch.
+ * </ul>
+ */
+public final class InFlightRecords {
+
+    /** There is no such offset or deadline. */
+    public static final long NONE = Long.MAX_VALUE;
+
+    private final OffsetRanges ranges;
+    private long lastChange;
+    private long writtenChange;
+    private long writtenStartOffset;
+
+    /**
+     * A write of all changes up to one.
+     *
+     * @param deliveryCompleteCount the number of records from the start offset on that are done
+     */
+    public record Write(long change, long startOffset, int deliveryCompleteCount, List<StateBatch> batches) {
+    }
+
+    /**
+     * Records that wait for the dead-letter topic.
+     *
+     * @param isRejected whether a member has rejected them; otherwise they have reached the delivery limit
+     */
+    public record DeadLetters(long firstOffset, long lastOffset, int deliveryCount, boolean isRejected) {
+    }
+
+    /** Continues with a stored state. Offsets between its batches had only locks, so they are available. */
+    public InFlightRecords(long startOffset, List<StateBatch> stored) {
+        ranges = new OffsetRanges(startOffset);
+        writtenStartOffset = startOffset;
+        for (StateBatch batch : StateBatch.merge(stored, List.of(), startOffset)) {
+            OffsetRange range = ranges.exactly(batch.firstOffset(), batch.lastOffset()).get(0);
+            range.state = batch.state();
+            range.deliveryCount = batch.deliveryCount();
+            range.cohortSize = range.size();
+        }
+        compact();
+        lastChange = startOffset() > startOffset ? 1 : 0;
+    }
+
+    /** All records below this offset are done. */
+    public long startOffset() {
+        return ranges.startOffset();
+    }
+
+    /** No record from this offset on was delivered. */
+    public long endOffset() {
+        return ranges.endOffset();
+    }
+
+    /** The start offset that the share coordinator has confirmed. */
+    public long writtenStartOffset() {
+        return writtenStartOffset;
+    }
+
+    /** The number of ranges with a state of their own, which decides the memory. */
+    public int rangeCount() {
+        return ranges.all().size();
+    }
+
+    /** The first offset that a member can acquire, if the log has it; {@link #NONE} if the window is full. */
+    public long nextOffset(DeliveryRules rules) {
+        return nextOffset(startOffset(), rules);
+    }
+
+    /** Like {@link #nextOffset(DeliveryRules)}, but not below {@code from}. */
+    long nextOffset(long from, DeliveryRules rules) {
+        for (OffsetRange range : ranges.from(from)) {
+            if (range.state == RecordState.AVAILABLE && range.change <= writtenChange) {
+                return Math.max(from, range.firstOffset);
+            }
+        }
+        return endOffset() < windowEnd(rules) ? Math.max(from, endOffset()) : NONE;
+    }
+
+    /** The first offset that is too far from the stored start. */
+    long windowEnd(DeliveryRules rules) {
+        return writtenStartOffset + Math.min(rules.maxLocks(), NONE - writtenStartOffset);
+    }
+
+    /** The range that contains an offset; null beyond the end. */
+    @Nullable OffsetRange rangeAt(long offset) {
+        return offset < endOffset() ? ranges.from(offset).get(0) : null;
+    }
+
+    /** Locks available offsets. */
+    void lock(long firstOffset, long lastOffset, String memberId, long deadlineNanos) {
+        for (OffsetRange range : ranges.exactly(firstOffset, lastOffset)) {
+            Invariant.check(range.state == RecordState.AVAILABLE, "share-one-lock",
+                    "a record that is not available gets a lock");
+            range.state = RecordState.ACQUIRED;
+            range.deliveryCount++;
+            range.cohortSize = lastOffset - firstOffset + 1;
+            range.memberId = memberId;
+            range.deadlineNanos = deadlineNanos;
+        }
+    }
+
+    /** Gives the available ones of these offsets another state, without a delivery. */
+    void skip(long firstOffset, long lastOffset, RecordState state) {
+        for (OffsetRange range : ranges.exactly(firstOffset, lastOffset)) {
+            if (range.state == RecordState.AVAILABLE) {
+                change(range, state);
+            }
+        }
+    }
+
+    /**
+     * Applies all acknowledgements of a member, or none. Those below the start offset have no effect.
+     *
+     * @param acknowledgements in the order of their offsets
+     * @throws RejectedException if the member does not hold each record, or may not renew a lock
+     */
+    public void acknowledge(String memberId, List<Acknowledgement> acknowledgements, DeliveryRules rules,
+            long nowNanos) {
+        long previousLast = -1;
+        for (Acknowledgement each : acknowledgements) {
+            if (each.lastOffset() >= startOffset()) {
+                requireHeld(memberId, each, previousLast, rules);
+                previousLast = each.lastOffset();
+            }
+        }
+        for (Acknowledgement each : acknowledgements) {
+            for (OffsetRange range : ranges.exactly(each.firstOffset(), each.lastOffset())) {
+                switch (each.type()) {
+                    case GAP -> change(range, RecordState.ARCHIVED);
+                    case ACCEPT -> change(range, RecordState.ACKNOWLEDGED);
+                    case RELEASE -> release(range, rules);
+                    case REJECT -> change(range, rules.failedState());
+                    case RENEW -> range.deadlineNanos = rules.lockDeadlineNanos(nowNanos);
+                }
+                range.isRejected = each.type() == AcknowledgeType.REJECT;
+            }
+        }
+        compact();
+    }
+
+    private void requireHeld(String memberId, Acknowledgement each, long previousLast, DeliveryRules rules) {
+        if (each.lastOffset() >= endOffset()) {
+            throw new RejectedException(rangeCount() == 0 ? ErrorCode.INVALID_RECORD_STATE : ErrorCode.INVALID_REQUEST,
+                    "Offset " + each.lastOffset() + " was not acquired.");
+        } else if (previousLast >= 0 && each.firstOffset() <= previousLast) {
+            throw invalidState("Offset " + previousLast + " is acknowledged twice.");
+        } else if (each.type() == AcknowledgeType.RENEW && !rules.mayRenew()) {
+            throw invalidState("Renewing acquisition locks is not enabled for the group.");
+        }
+        for (OffsetRange range : ranges.from(each.firstOffset())) {
+            if (range.firstOffset > each.lastOffset()) {
+                break;
+            } else if (!memberId.equals(range.memberId)) {
+                throw invalidState("The member does not hold the lock of offset "
+                        + Math.max(range.firstOffset, each.firstOffset()) + ". The lock may have expired.");
+            }
+        }
+    }
+
+    private static RejectedException invalidState(String message) {
+        return new RejectedException(ErrorCode.INVALID_RECORD_STATE, message);
+    }
+
+    /** Releases the records of a member whose session has ended. Their deliveries count (KAFKA-19972). */
+    public void releaseAll(String memberId, DeliveryRules rules) {
+        releaseIf(range -> memberId.equals(range.memberId), rules);
+    }
+
+    /** Releases the records whose locks have expired, and returns their number. */
+    public long expireLocks(long nowNanos, DeliveryRules rules) {
+        return releaseIf(range -> range.deadlineNanos <= nowNanos, rules);
+    }
+
+    private long releaseIf(Predicate<OffsetRange> isReleased, DeliveryRules rules) {
+        long count = 0;
+        for (OffsetRange range : ranges.all()) {
+            if (range.state == RecordState.ACQUIRED && isReleased.test(range)) {
+                release(range, rules);
+                count += range.size();
+            }
+        }
+        compact();
+        return count;
+    }
+
+    private void release(OffsetRange range, DeliveryRules rules) {
+        change(range, range.deliveryCount < rules.deliveryLimit() ? RecordState.AVAILABLE : rules.failedState());
+    }
+
+    /** The time at which the first lock expires, or {@link #NONE}. */
+    public long nextDeadlineNanos() {
+        long deadlineNanos = NONE;
+        for (OffsetRange range : ranges.all()) {
+            if (range.state == RecordState.ACQUIRED) {
+                deadlineNanos = Math.min(deadlineNanos, range.deadlineNanos);
+            }
+        }
+        return deadlineNanos;
+    }
+
+    /** Archives the records that the log has deleted, also locked ones. Dead letters are still written. */
+    public void archiveBelow(long logStartOffset) {
+        for (OffsetRange range : ranges.exactly(startOffset(), logStartOffset - 1)) {
+            if (range.state == RecordState.AVAILABLE || range.state == RecordState.ACQUIRED) {
+                change(range, RecordState.ARCHIVED);
+            }
+        }
+        compact();
+    }
+
+    /** The first records that are stored as ARCHIVING; null if there are none. */
+    public @Nullable DeadLetters nextDeadLetters(DeliveryRules rules) {
+        for (OffsetRange range : ranges.all()) {
+            if (range.state == RecordState.ARCHIVING && range.change <= writtenChange) {
+                // The stored state has no cause.
+                return new DeadLetters(range.firstOffset, range.lastOffset, range.deliveryCount,
+                        range.isRejected || range.deliveryCount < rules.deliveryLimit());
+            }
+        }
+        return null;
+    }
+
+    /** Archives offsets of {@link #nextDeadLetters}, which the dead-letter topic has or cannot get. */
+    public void archiveDeadLetters(long firstOffset, long lastOffset) {
+        ranges.exactly(firstOffset, lastOffset).forEach(range -> change(range, RecordState.ARCHIVED));
+        compact();
+    }
+
+    private void change(OffsetRange range, RecordState state) {
+        range.state = state;
+        range.memberId = null;
+        range.change = ++lastChange;
+    }
+
+    void compact() {
+        ranges.compact(writtenChange);
+    }
+
+    /** The number of the last change. */
+    public long lastChange() {
+        return lastChange;
+    }
+
+    /** Whether the change with this number is stored. */
+    public boolean isWritten(long change) {
+        return change <= writtenChange;
+    }
+
+    /** The number of records from the start offset on that are done. */
+    public long deliveryCompleteCount() {
+        long count = 0;
+        for (OffsetRange range : ranges.all()) {
+            count += range.state.isFinal() ? range.size() : 0;
+        }
+        return count;
+    }
+
+    /** All changes that are not stored yet. */
+    public Write unwritten() {
+        List<StateBatch> batches = new ArrayList<>(0);
+        for (OffsetRange range : ranges.all()) {
+            if (range.change > writtenChange) {
+                batches.add(range.toBatch());
+            }
+        }
+        return new Write(lastChange, startOffset(), (int) Math.min(Integer.MAX_VALUE, deliveryCompleteCount()),
+                batches);
+    }
+
+    /** The share coordinator has stored a write. */
+    public void written(Write write) {
+        writtenChange = write.change;
+        writtenStartOffset = write.startOffset;
+        compact();
+    }
+}

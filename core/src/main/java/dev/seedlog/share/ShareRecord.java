@@ -1,0 +1,25 @@
+package dev.seedlog.share;
+
+/** A record of {@code __share_group_state}. The state of a share partition is its last snapshot plus later updates. */
+public sealed interface ShareRecord {
+
+    SharePartitionKey key();
+
+    /**
+     * The whole state.
+     *
+     * @param snapshotEpoch counts the snapshots of the key
+     * @param createTimestampMs the time at which the state last changed, as far as snapshots show it
+     */
+    record Snapshot(SharePartitionKey key, int snapshotEpoch, ShareState state, long createTimestampMs,
+            long writeTimestampMs) implements ShareRecord {
+    }
+
+    /** A change since the snapshot with this epoch. */
+    record Update(SharePartitionKey key, int snapshotEpoch, ShareState change) implements ShareRecord {
+    }
+
+    /** The state is deleted. */
+    record Tombstone(SharePartitionKey key) implements ShareRecord {
+    }
+}

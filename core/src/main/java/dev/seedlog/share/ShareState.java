@@ -1,0 +1,44 @@
+package dev.seedlog.share;
+
+import java.util.List;
+
+/**
+ * The durable state of a share partition, or a change of it. Each number is {@link #UNSET} where it is unknown.
+ *
+ * @param stateEpoch the group epoch at which the state was initialized or reset; it fences a leader with older state
+ * @param leaderEpoch the epoch of the last leader that has read the state; it fences earlier leaders
+ * @param startOffset all records below it are done; unset until a leader applies {@code share.auto.offset.reset}
+ * @param deliveryCompleteCount the number of records from the start offset on that are done too (KIP-1226)
+ * @param batches the records from the start offset on that were delivered; a change has only the changed ones
+ */
+public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
+        List<StateBatch> batches) {
+
+    /** A number without a value. */
+    public static final int UNSET = -1;
+    /** No value at all. */
+    public static final ShareState NONE = initial(UNSET, UNSET);
+
+    /** The state before the first leader has read it. */
+    public static ShareState initial(int stateEpoch, long startOffset) {
+        return new ShareState(stateEpoch, UNSET, startOffset, startOffset == UNSET ? UNSET : 0, List.of());
+    }
+
+    /** The change that only fences earlier leaders. */
+    public static ShareState ofLeader(int leaderEpoch) {
+        return new ShareState(UNSET, leaderEpoch, UNSET, UNSET, List.of());
+    }
+
+    /** This state after a change. Nothing moves backwards, so a late or repeated write does no harm. */
+    ShareState plus(ShareState change) {
+        long start = Math.max(startOffset, change.startOffset);
+        int completeCount = Math.max(startOffset == start ? deliveryCompleteCount : UNSET,
+                change.startOffset == start ? change.deliveryCompleteCount : UNSET);
+        return new ShareState(stateEpoch, Math.max(leaderEpoch, change.leaderEpoch), start, completeCount,
+                StateBatch.merge(batches, change.batches, start));
+    }
+
+    ShareState withBatches(List<StateBatch> others) {
+        return new ShareState(stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount, others);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.seedlog.share;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.ErrorCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One partition in a request to the share coordinator, or in its response.
+ *
+ * @param state the fields that the API has; the others are unset
+ * @param rejection the error in a response; null without one
+ */
+public record StateItem(TopicPartitionId id, ShareState state, @Nullable Rejection rejection) {
+
+    /** An item without an error. */
+    public static StateItem of(TopicPartitionId id, ShareState state) {
+        return new StateItem(id, state, null);
+    }
+
+    /** A result with an error. Its numbers are 0, as in Kafka's responses. */
+    public static StateItem rejected(TopicPartitionId id, Rejection rejection) {
+        return new StateItem(id, new ShareState(0, 0, 0, ShareState.UNSET, List.of()), rejection);
+    }
+
+    static StateItem of(Uuid topicId, int partition, ShareState state) {
+        return of(new TopicPartitionId(topicId, partition), state);
+    }
+
+    static StateItem of(Uuid topicId, int partition, ShareState state, short errorCode, @Nullable String message) {
+        return new StateItem(new TopicPartitionId(topicId, partition), state,
+                errorCode == ErrorCode.NONE.code() ? null : new Rejection(ErrorCode.forCode(errorCode), message));
+    }
+
+    int partition() {
+        return id.partitionId();
+    }
+
+    short errorCode() {
+        return Rejection.codeOf(rejection);
+    }
+
+    @Nullable String errorMessage() {
+        return Rejection.textOf(rejection);
+    }
+}

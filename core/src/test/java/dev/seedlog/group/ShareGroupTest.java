@@ -1,0 +1,202 @@
+package dev.seedlog.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import dev.seedlog.group.share.ShareGroups;
+import dev.seedlog.group.share.StateChange;
+import dev.seedlog.machine.Command;
+import dev.seedlog.machine.Recorder;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ShareGroupDescribeResponse;
+import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ShareGroupHeartbeatResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The members of a share group, and the states of its partitions, at the group coordinator. */
+class ShareGroupTest {
+
+    private final GroupStory story = new GroupStory();
+    private final Map<String, Integer> epochs = new TreeMap<>();
+    private final Map<String, List<Integer>> assigned = new TreeMap<>();
+    private StateChange change;
+
+    @BeforeEach
+    void createTopic() {
+        story.metadata.topic("jobs", 2);
+    }
+
+    @Test
+    void partitionsAreAssignedOnlyAfterTheirStatesExist() {
+        assertEquals(500, heartbeat("a").heartbeatIntervalMs());
+        assertEquals(List.of(), assigned.get("a"));
+        assertEquals(List.of(-1L, -1L), List.copyOf(change.startOffsets().values()));
+
+        end(Set.of(change.startOffsets().lastKey()));
+        heartbeat("a");
+        assertEquals(List.of(0), assigned.get("a"));
+        assertEquals(1, change.startOffsets().size());
+        end(Set.of());
+        assertEquals(5_000, heartbeat("a").heartbeatIntervalMs());
+        assertEquals(List.of(0, 1), assigned.get("a"));
+    }
+
+    @Test
+    void membersShareThePartitionsAndKeepThemThroughAFailover() {
+        joinInitialized("a", "b", "c", "d");
+        Map<String, List<Integer>> before = new TreeMap<>(assigned);
+        assertEquals(List.of(List.of(0), List.of(0), List.of(1), List.of(1)),
+                before.values().stream().sorted(Comparator.comparing(List::toString)).toList());
+        int epoch = describe().groupEpoch();
+
+        story.failOver();
+        before.keySet().forEach(this::heartbeat);
+        assertEquals(before, assigned);
+        assertEquals(epoch, describe().groupEpoch());
+    }
+
+    @Test
+    void anInitializationWithoutAResultIsRepeated() {
+        story.metadata.set("group.share.initialize.retry.interval.ms", 4_000);
+        heartbeat("a");
+        StateChange lost = change;
+        story.pass(3_900);
+        heartbeat("a");
+        assertSame(lost, change);
+
+        story.pass(200);
+        heartbeat("a");
+        assertNotSame(lost, change);
+        assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                submit(groups -> groups.end(lost, Set.of())).rejection().error());
+        StateChange beforeFailover = change;
+        story.failOver();
+        heartbeat("a");
+        assertNotSame(beforeFailover, change);
+    }
+
+    @Test
+    void aMemberThatMissedAResponseGetsItsPartitionsAgainAndAnOlderOneIsFenced() {
+        joinInitialized("a");
+        int epoch = epochs.get("a");
+        story.metadata.topic("jobs", 3);
+        heartbeat("a");
+        assertEquals(List.of(0L), List.copyOf(change.startOffsets().values()));
+
+        epochs.put("a", epoch);
+        assertNotNull(heartbeat("a").assignment());
+        assertNull(heartbeat("a").assignment());
+        assertEquals(ErrorCode.FENCED_MEMBER_EPOCH, send("a", epoch - 1).rejection().error());
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, send("b", 1).rejection().error());
+    }
+
+    @Test
+    void aFullGroupRejectsNewMembers() {
+        story.metadata.set("group.share.max.size", 1);
+        heartbeat("a");
+
+        assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED, send("b", 0).rejection().error());
+    }
+
+    @Test
+    void theTimesHaveTheirOwnSettingsAndLimits() {
+        Map.of("group.share.min.heartbeat.interval.ms", 6_000, "group.share.heartbeat.interval.ms", 7_000,
+                "group.share.max.heartbeat.interval.ms", 8_000, "group.share.min.session.timeout.ms", 10_000,
+                "group.share.session.timeout.ms", 11_000, "group.share.max.session.timeout.ms", 12_000,
+                "group.share.min.assignment.interval.ms", 2_000, "group.share.assignment.interval.ms", 3_000,
+                "group.share.max.assignment.interval.ms", 4_000).forEach(story.metadata::set);
+        heartbeat("a");
+        end(Set.of());
+        expectTimes(7_000, 11_000, 3_000);
+        List<String> own =
+                List.of("share.heartbeat.interval.ms", "share.session.timeout.ms", "share.assignment.interval.ms");
+        own.forEach(key -> story.metadata.setForGroup(key, 1));
+        expectTimes(6_000, 10_000, 2_000);
+        own.forEach(key -> story.metadata.setForGroup(key, 100_000));
+        expectTimes(8_000, 12_000, 4_000);
+    }
+
+    private void expectTimes(int heartbeatMs, int sessionMs, int assignmentMs) {
+        assertEquals(heartbeatMs, heartbeat("a").heartbeatIntervalMs());
+        story.pass(assignmentMs - 100);
+        heartbeat("b");
+        assertEquals(List.of(), assigned.get("b"));
+        story.pass(100);
+        heartbeat("b");
+        assertEquals(1, assigned.get("b").size());
+        story.pass(sessionMs - 100);
+        assertEquals(1, describe().members().size());
+        story.pass(100);
+        assertEquals("Empty", describe().groupState());
+        epochs.clear();
+    }
+
+    @Test
+    void anEmptyShareGroupKeepsItsIdAndItsStatesUntilItIsDeleted() {
+        joinInitialized("a");
+        send("a", -1);
+        story.pass(3 * GroupStory.RETENTION_MS);
+
+        assertEquals(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, story.participant("classic").join().rejection().error());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, story.commitInTransaction(1, "jobs", 5).rejection().error());
+        assertEquals(ErrorCode.NON_EMPTY_GROUP.code(), story.delete(GroupStory.GROUP));
+        change = submit(groups -> groups.deleteAllOffsets(GroupStory.GROUP)).response().orElseThrow();
+        story.failOver();
+        change = submit(groups -> groups.deleteAllOffsets(GroupStory.GROUP)).response().orElseThrow();
+        assertEquals(2, change.startOffsets().size());
+        end(Set.of());
+        assertEquals(0, story.delete(GroupStory.GROUP));
+        story.failOver();
+        assertEquals(0, story.sizeBytes());
+    }
+
+    private void joinInitialized(String... members) {
+        Stream.of(members).forEach(this::heartbeat);
+        end(Set.of());
+        story.pass(1_100);
+        Stream.of(members).forEach(this::heartbeat);
+    }
+
+    private void end(Set<TopicPartitionId> failed) {
+        submit(groups -> groups.end(change, failed)).response();
+    }
+
+    private ShareGroupHeartbeatResponse heartbeat(String member) {
+        ShareGroups.HeartbeatResult result = send(member, epochs.getOrDefault(member, 0)).response();
+        change = result.change() == null ? change : result.change();
+        epochs.put(member, result.response().memberEpoch());
+        if (result.response().assignment() != null) {
+            assigned.put(member, result.response().assignment().topicPartitions().stream()
+                    .flatMap(topic -> topic.partitions().stream()).toList());
+        }
+        return result.response();
+    }
+
+    private Recorder<ShareGroups.HeartbeatResult> send(String member, int epoch) {
+        var request = ShareGroupHeartbeatRequest.builder().groupId(GroupStory.GROUP).memberId(member).memberEpoch(epoch)
+                .subscribedTopicNames(epoch == 0 ? List.of("jobs") : null).build();
+        return submit(groups -> groups.heartbeat(request, new ClientIdentity("worker", "/host")));
+    }
+
+    private ShareGroupDescribeResponse.DescribedGroup describe() {
+        return submit(groups -> groups.describe(GroupStory.GROUP)).response();
+    }
+
+    private <A> Recorder<A> submit(Function<ShareGroups, Command<GroupRecord, A>> command) {
+        Recorder<A> reply = story.submit(machine -> command.apply(machine.of(ShareGroups.class)));
+        story.settle();
+        return reply;
+    }
+}

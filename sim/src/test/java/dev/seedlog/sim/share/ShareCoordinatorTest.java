@@ -1,0 +1,206 @@
+package dev.seedlog.sim.share;
+
+import static dev.seedlog.share.AcknowledgeType.ACCEPT;
+import static dev.seedlog.share.AcknowledgeType.REJECT;
+import static dev.seedlog.share.AcknowledgeType.RELEASE;
+import static dev.seedlog.sim.share.Worker.batch;
+import static dev.seedlog.wire.ErrorCode.COORDINATOR_NOT_AVAILABLE;
+import static dev.seedlog.wire.ErrorCode.FENCED_LEADER_EPOCH;
+import static dev.seedlog.wire.ErrorCode.FENCED_STATE_EPOCH;
+import static dev.seedlog.wire.ErrorCode.INVALID_REQUEST;
+import static dev.seedlog.wire.ErrorCode.NONE;
+import static dev.seedlog.wire.ErrorCode.NON_EMPTY_GROUP;
+import static dev.seedlog.wire.ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.TopicCalls;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.record.BatchBuilder;
+import dev.seedlog.record.CodecInstances;
+import dev.seedlog.record.Codecs;
+import dev.seedlog.record.Compression;
+import dev.seedlog.share.ShareState;
+import dev.seedlog.share.StateApi;
+import dev.seedlog.share.StateApis;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.DeleteShareGroupOffsetsRequest;
+import dev.seedlog.wire.message.DeleteShareGroupOffsetsResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The share coordinator and its topic, and the offsets of a group as an operator changes them. */
+class ShareCoordinatorTest {
+
+    private static final String METRIC = "kafka.server:type=share-coordinator-metrics";
+    private static final TopicPartition STATE = new TopicPartition(WorkQueue.STATE_TOPIC, 0);
+
+    @AutoClose
+    private WorkQueue q;
+
+    @Test
+    void theGroupContinuesAfterItsLeaderAndItsCoordinatorAreKilled() {
+        q = WorkQueue.cluster(3).create(1).startAt(0).produce(6);
+        Worker a = q.worker("a");
+        assertEquals("0-5", a.fetch());
+        assertEquals(NONE, a.acknowledge(batch(0, 1, ACCEPT), batch(3, 3, REJECT), batch(4, 4, RELEASE)));
+
+        q.shareCoordinator().kill().start().awaitServing();
+        q.cluster.awaitIsr(WorkQueue.STATE_TOPIC, 0, List.of(1, 2, 3));
+        q.cluster.awaitIsr(WorkQueue.TOPIC, 0, List.of(1, 2, 3));
+        q.cluster.awaitLeaderOtherThan(WorkQueue.TOPIC, 0, q.leader().kill().id());
+        Worker b = q.pass(1_000).worker("b").with(request -> request.maxWaitMs(30_000));
+        assertEquals("2 4#2 5", b.fetch());
+        assertEquals(NONE, b.acknowledge(batch(2, 2, ACCEPT), batch(4, 5, ACCEPT)));
+        assertEquals(List.of("6 lag 0"), q.offsets());
+    }
+
+    @Test
+    void theLogIsPrunedBelowTheSnapshotsAlsoOfIdlePartitions() {
+        q = WorkQueue.cluster(1, "share.coordinator.snapshot.update.records.per.snapshot", "3",
+                "share.coordinator.state.topic.prune.interval.ms", "1000",
+                "share.coordinator.cold.partition.snapshot.interval.ms", "20000",
+                "share.coordinator.load.buffer.size", "1").create(2).startAt(0).produce(20);
+        q.cluster.allowDeleteRecords(WorkQueue.STATE_TOPIC);
+        Worker a = q.worker("a");
+        assertEquals("0:0-19", a.fetch());
+        IntStream.range(1, 20).forEach(offset -> assertEquals(NONE, a.accept(offset, offset)));
+        assertEquals(19, q.leader().metric(METRIC + ".write-total"));
+        assertTrue(
+                q.leader().metric(METRIC + ".write-latency-max") >= q.leader().metric(METRIC + ".write-latency-avg"));
+        q.pass(3_000);
+        assertTrue(stateOffset(RecordCalls.EARLIEST) <= 1, "the idle partition still needs its first snapshot");
+
+        q.pass(45_000);
+        assertEquals(2, stateOffset(RecordCalls.LATEST) - stateOffset(RecordCalls.EARLIEST), 3);
+        assertEquals(stateOffset(RecordCalls.EARLIEST),
+                q.leader().metric(METRIC + ",topic=" + WorkQueue.STATE_TOPIC + ",partition=0.last-pruned-offset"));
+        q.leader().kill().start().awaitServing();
+        q.awaitOffsets("0 lag 1", "0 lag 0");
+        assertEquals("0:0#2", q.worker("b").fetch());
+    }
+
+    private long stateOffset(long timestamp) {
+        return q.cluster.call(RecordCalls.offset(STATE, timestamp)).value();
+    }
+
+    @Test
+    void theTopicIsCreatedWithItsSettings() {
+        q = WorkQueue.cluster(3, "share.coordinator.state.topic.num.partitions", "7",
+                "share.coordinator.state.topic.replication.factor", "2", "share.coordinator.state.topic.min.isr", "1",
+                "share.coordinator.state.topic.segment.bytes", "2000000", "log.retention.bytes", "5").create(1)
+                .startAt(0);
+
+        TopicImage topic = q.cluster.metadata().topics().topic(WorkQueue.STATE_TOPIC);
+        assertEquals(List.of(7, 2), List.of(topic.partitionCount(), topic.partition(0).replicas().size()));
+        assertEquals(Map.of("cleanup.policy", "delete", "compression.type", "producer", "min.insync.replicas", "1",
+                "retention.ms", "-1", "retention.bytes", "-1", "segment.bytes", "2000000"),
+                q.cluster.metadata().configs().of(new ConfigResource(ConfigResource.TOPIC, WorkQueue.STATE_TOPIC)));
+    }
+
+    @Test
+    void recordsAreCompressedWithTheirCodec() {
+        q = WorkQueue.simple("share.coordinator.state.topic.compression.codec", "1");
+
+        assertEquals(Compression.GZIP, q.read(WorkQueue.STATE_TOPIC, reader -> reader.batch().compression()).get(0));
+    }
+
+    @Test
+    void aWriteThatIsNotReplicatedTimesOut() {
+        q = WorkQueue.cluster(3, "share.coordinator.write.timeout.ms", "700").create(1).startAt(0);
+        q.cluster.followersOf(WorkQueue.STATE_TOPIC, 0).get(0).pause();
+        long beganNanos = q.cluster.nowNanos();
+
+        assertEquals(COORDINATOR_NOT_AVAILABLE, q.call(StateApis.READ, ShareState.ofLeader(0)).rejection().error());
+        assertEquals(700, Nanos.toMillis(q.cluster.nowNanos() - beganNanos), 100);
+    }
+
+    @Test
+    void staleWritersAndLateInitializationsChangeNothing() {
+        q = WorkQueue.simple();
+        int epoch = q.call(StateApis.READ, ShareState.ofLeader(3)).state().stateEpoch();
+        assertNull(q.call(StateApis.WRITE, new ShareState(epoch, 3, 5, 0, List.of())).rejection());
+
+        assertEquals(FENCED_LEADER_EPOCH, errorOf(StateApis.READ, ShareState.ofLeader(2)));
+        assertEquals(FENCED_LEADER_EPOCH, errorOf(StateApis.WRITE, new ShareState(epoch, 2, 9, 0, List.of())));
+        assertEquals(FENCED_STATE_EPOCH, errorOf(StateApis.WRITE, new ShareState(epoch - 1, 3, 9, 0, List.of())));
+        assertEquals(FENCED_STATE_EPOCH, errorOf(StateApis.INITIALIZE, ShareState.initial(epoch - 1, -1)));
+        assertEquals(NONE, errorOf(StateApis.INITIALIZE, ShareState.initial(epoch, -1)));
+        assertEquals(List.of("5 lag 0"), q.offsets());
+
+        assertEquals(NONE, q.deleteGroup());
+        assertEquals(INVALID_REQUEST, errorOf(StateApis.WRITE, new ShareState(epoch, 3, 9, 0, List.of())));
+        q.startAt(0);
+        assertEquals(FENCED_STATE_EPOCH, errorOf(StateApis.WRITE, new ShareState(epoch, 3, 9, 0, List.of())),
+                "a new group of the same name has the same epoch");
+    }
+
+    private ErrorCode errorOf(StateApi<?, ?> api, ShareState sent) {
+        return ErrorCode.forCode(Rejection.codeOf(q.call(api, sent).rejection()));
+    }
+
+    @Test
+    void offsetsChangeOnlyWhileTheGroupIsEmpty() {
+        q = WorkQueue.simple().produce(3);
+        q.join("a", 1);
+        assertEquals(NON_EMPTY_GROUP.code(), q.tryStartAt(2).errorCode());
+        assertEquals(NON_EMPTY_GROUP.code(), deleteOffsets().errorCode());
+        assertEquals(NON_EMPTY_GROUP, q.deleteGroup());
+        assertEquals(1,
+                q.leader().metric("kafka.server:type=group-coordinator-metrics,state=Stable.share-group-count"));
+
+        q.heartbeat("a", -1);
+        assertEquals(List.of("2 lag 1"), q.startAt(2).offsets());
+        assertEquals(4, q.leader().metric("kafka.server:type=group-coordinator-metrics.share-group-rebalance-count"));
+        assertEquals(0, deleteOffsets().responses().get(0).errorCode());
+        assertEquals(List.of(), q.offsets());
+        assertEquals(UNKNOWN_TOPIC_OR_PARTITION.code(), deleteOffsets().responses().get(0).errorCode());
+        assertEquals(INVALID_REQUEST, errorOf(StateApis.READ, ShareState.ofLeader(0)));
+    }
+
+    private DeleteShareGroupOffsetsResponse deleteOffsets() {
+        var topic =
+                DeleteShareGroupOffsetsRequest.DeleteShareGroupOffsetsRequestTopic.builder().topicName(WorkQueue.TOPIC);
+        return q.ask(Api.DELETE_SHARE_GROUP_OFFSETS,
+                DeleteShareGroupOffsetsRequest.builder().groupId(WorkQueue.GROUP).topics(List.of(topic.build()))
+                        .build(),
+                DeleteShareGroupOffsetsResponse::read, DeleteShareGroupOffsetsResponse::errorCode);
+    }
+
+    @Test
+    void theStatesOfADeletedTopicAreDeletedAndFreeTheBudget() {
+        q = WorkQueue.cluster(1, "seedlog.share.state.max.bytes", "20000").create(100);
+        assertTrue(q.tryStartAt(0).responses().get(0).partitions().stream()
+                .anyMatch(each -> each.errorCode() == ErrorCode.POLICY_VIOLATION.code()));
+
+        q.cluster.call(TopicCalls.delete(WorkQueue.TOPIC));
+        q.pass(1_000).create(20).startAt(0);
+        assertEquals(20, q.offsets().size());
+    }
+
+    @Test
+    void aCorruptRecordOfTheStateRepeatsDeliveriesAndSkipsNone() {
+        q = WorkQueue.simple("seedlog.internal.topics.writable", "true").produce(4);
+        Worker a = q.worker("a");
+        assertEquals("0-3", a.fetch());
+        assertEquals(NONE, a.accept(0, 1));
+        BufferSlice key = q.read(WorkQueue.STATE_TOPIC, reader -> BufferSlice.of(reader.key().toByteArray())).get(0);
+        BatchBuilder corrupt = new BatchBuilder(new Codecs(CodecInstances.pureJava())).begin(0, Compression.NONE);
+        corrupt.append(0, key, BufferSlice.of(new byte[] {0, 0, 7}));
+        q.send(STATE, corrupt.build(), null);
+
+        q.leader().kill().start().awaitServing();
+        assertEquals("2-3", q.worker("b").with(request -> request.maxWaitMs(30_000)).fetch());
+    }
+}
