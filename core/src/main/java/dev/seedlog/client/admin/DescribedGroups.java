@@ -9,6 +9,7 @@ import dev.seedlog.client.group.ConsumerProtocol;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.message.ConsumerGroupDescribeResponse;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
+import dev.seedlog.wire.message.ShareGroupDescribeResponse;
 import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import dev.seedlog.wire.message.StreamsGroupDescribeResponse.TaskIds;
 import java.util.ArrayList;
@@ -66,6 +67,20 @@ final class DescribedGroups {
             topic.partitions().forEach(index -> partitions.add(new TopicPartition(topic.topicName(), index)));
         }
         return List.copyOf(partitions);
+    }
+
+    static Group of(ShareGroupDescribeResponse.DescribedGroup group) {
+        return new Group(group.groupId(), "share", group.groupState(), group.assignorName(), group.groupEpoch(),
+                group.assignmentEpoch(), sorted(group.members().stream().map(DescribedGroups::member)));
+    }
+
+    private static Member member(ShareGroupDescribeResponse.Member member) {
+        SortedSet<TopicPartition> partitions = new TreeSet<>();
+        for (var topic : member.assignment().topicPartitions()) {
+            topic.partitions().forEach(index -> partitions.add(new TopicPartition(topic.topicName(), index)));
+        }
+        return new Member(member.memberId(), null, new Client(member.clientId(), member.clientHost()), member.memberEpoch(),
+                List.copyOf(partitions), null, null, null);
     }
 
     static Group of(StreamsGroupDescribeResponse.DescribedGroup group) {

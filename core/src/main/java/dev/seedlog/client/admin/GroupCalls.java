@@ -94,7 +94,7 @@ public final class GroupCalls {
     /**
      * A described group.
      *
-     * @param type classic, consumer or streams
+     * @param type classic, consumer, share or streams
      * @param state the state's name, for example Stable; Dead if the group does not exist
      * @param protocol the selected assignor; empty if it is unknown
      * @param epoch the group epoch; null in a classic group
@@ -284,7 +284,7 @@ public final class GroupCalls {
                 });
     }
 
-    private static WireFormatException nothing(String api, String about) {
+    static WireFormatException nothing(String api, String about) {
         return new WireFormatException(api + "Response", 0, "no result for " + about);
     }
 }
