@@ -71,7 +71,7 @@ class AdminCommandsOnKafkaTest {
             awaitOutput("status", "\"active_controller\":1");
             awaitOutput("status", "\"lag\":0,\"software\":\"Kafka\"");
             for (String source : List.of("-b " + servers, "-c " + folder.resolve("server.properties"))) {
-                String findings = run("migrate check " + source).succeeds().out();
+                String findings = run("migrate check " + source).succeeds();
                 assertTrue(findings.contains("ready"), findings);
             }
         }
