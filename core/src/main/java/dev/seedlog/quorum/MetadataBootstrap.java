@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * <p>With {@code controller.quorum.voters}, voters are static and kraft.version is 0. Otherwise kraft.version is 1, and
  * a snapshot at offset 0 contains it and the first voters, as after Kafka's format command.
  *
- * <p>Kafka 4.4 writes the first records into that snapshot instead of {@code bootstrap.checkpoint} (KIP-1170). This class
- * reads both forms. It writes the older one, which all releases of Kafka and Seedlog can read.
+ * <p>Kafka 4.4 writes the first records into that snapshot instead of {@code bootstrap.checkpoint} (KIP-1170).
+ * This class reads both forms. It writes the older one, which all releases of Kafka and Seedlog can read.
  */
 public final class MetadataBootstrap {
 

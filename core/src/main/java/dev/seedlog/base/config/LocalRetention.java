@@ -1,6 +1,6 @@
 package dev.seedlog.base.config;
 
-/** The limits of a tiered topic's local log. Each lies within a limit of the whole log, and bounds a copy lag (KIP-405). */
+/** The limits of a tiered topic's local log. Each lies within a total limit, and bounds a copy lag (KIP-405). */
 public enum LocalRetention {
     /** {@code local.retention.ms}. */
     TIME(TopicConfigKeys.LOCAL_RETENTION_MS, TopicConfigKeys.RETENTION_MS, TopicConfigKeys.REMOTE_COPY_LAG_MS),

@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param retryBackoffMs {@code sasl.oauthbearer.jwks.endpoint.retry.backoff.ms}
  * @param retryBackoffMaxMs {@code sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms}
  * @param issuer {@code sasl.oauthbearer.expected.issuer}; null for any
- * @param audience {@code sasl.oauthbearer.expected.audience}: one of these; if empty, tokens must have none
- * @param allowsAnyAudience {@code sasl.oauthbearer.allow.unverified.audience}: an empty list accepts any audience
+ * @param audience {@code sasl.oauthbearer.expected.audience}: one of these; if empty, tokens must have none;
+ *     null for any, which needs {@code sasl.oauthbearer.allow.unverified.audience}
  * @param clockSkewSeconds {@code sasl.oauthbearer.clock.skew.seconds}
  * @param userClaim {@code sasl.oauthbearer.sub.claim.name}: the claim with the user's name
  */
 public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackoffMs, long retryBackoffMaxMs,
-        @Nullable String issuer, List<String> audience, boolean allowsAnyAudience,
+        @Nullable String issuer, @Nullable List<String> audience,
         int clockSkewSeconds, String userClaim) {
 
     /** Copies the audience. */
     public TokenConfig {
-        audience = List.copyOf(audience);
+        audience = audience == null ? null : List.copyOf(audience);
     }
 
     /**
@@ -40,13 +40,15 @@ public record TokenConfig(DocumentAddress keys, long refreshMs, long retryBackof
                     + BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL + ": the address of the keys that verify the"
                     + " tokens on listener " + listener + "; tokens without a signature are not accepted");
         }
+        List<String> audience = config.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE);
+        boolean allowsAnyAudience =
+                audience.isEmpty() && config.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE);
         return new TokenConfig(DocumentAddress.of(config, url, jaas),
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
                 config.getLong(BrokerConfigKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS),
                 config.getNonEmptyString(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER),
-                config.getList(BrokerConfigKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
-                config.getBoolean(BrokerConfigKeys.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE),
+                allowsAnyAudience ? null : audience,
                 config.getInt(BrokerConfigKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
                 config.getRequiredString(BrokerConfigKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
     }

@@ -5,6 +5,7 @@ import dev.seedlog.base.config.TokenConfig;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.wire.sasl.SaslException;
+import java.util.List;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jwt.JwtClaims;
@@ -77,11 +78,12 @@ final class TokenVerifier {
                 .setAllowedClockSkewInSeconds(config.clockSkewSeconds())
                 .setRequireExpirationTime()
                 .setRequireIssuedAt();
-        if (!config.audience().isEmpty()) {
-            consumer.setExpectedAudience(config.audience().toArray(new String[0]));
-        } else if (config.allowsAnyAudience()) {
+        List<String> audience = config.audience();
+        if (audience == null) {
             // Without sasl.oauthbearer.allow.unverified.audience, the library rejects each token with an audience.
             consumer.setSkipDefaultAudienceValidation();
+        } else if (!audience.isEmpty()) {
+            consumer.setExpectedAudience(audience.toArray(new String[0]));
         }
         // A token must match sasl.oauthbearer.expected.issuer and sasl.oauthbearer.expected.audience, if they are set.
         if (config.issuer() != null) {

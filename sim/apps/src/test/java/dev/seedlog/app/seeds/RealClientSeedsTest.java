@@ -1,12 +1,12 @@
 package dev.seedlog.app.seeds;
 
-import dev.seedlog.sim.draw.Fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.group.GroupProtocol;
+import dev.seedlog.sim.draw.Fault;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SimplerPlans;
