@@ -46,7 +46,7 @@ public final class DynamicGroupConfig {
     }
 
     private @Nullable String ownText(String groupId, GroupConfigKey key) {
-        return metadata.image().configs().value(new ConfigResource(ConfigResource.GROUP, groupId),
+        return metadata.image().configs().value(ConfigResource.group(groupId),
                 key.ofGroup().name());
     }
 

@@ -30,6 +30,10 @@ public record ConfigResource(byte type, String name) implements Comparable<Confi
         return new ConfigResource(BROKER, Integer.toString(id));
     }
 
+    public static ConfigResource group(String id) {
+        return new ConfigResource(GROUP, id);
+    }
+
     public boolean isKnownType() {
         return type == TOPIC || type == BROKER || type == BROKER_LOGGER || type == CLIENT_METRICS || type == GROUP;
     }

@@ -79,7 +79,8 @@ final class DescribedGroups {
         for (var topic : member.assignment().topicPartitions()) {
             topic.partitions().forEach(index -> partitions.add(new TopicPartition(topic.topicName(), index)));
         }
-        return new Member(member.memberId(), null, new Client(member.clientId(), member.clientHost()), member.memberEpoch(),
+        return new Member(member.memberId(), null, new Client(member.clientId(), member.clientHost()),
+                member.memberEpoch(),
                 List.copyOf(partitions), null, null, null);
     }
 

@@ -37,6 +37,10 @@ public final class ShareGroupCalls {
     public record Progress(Uuid topicId, long startOffset, long lag) {
     }
 
+    /** The partitions of a group: each has a progress or an error. */
+    public record Offsets(SortedMap<TopicPartition, Progress> progress, SortedMap<TopicPartition, ErrorCode> errors) {
+    }
+
     /** Describes a group and its members. */
     public static AdminCall<GroupCalls.Group> describe(String groupId) {
         return new SimpleCall<>(Api.SHARE_GROUP_DESCRIBE, new AdminCall.CoordinatorOf(groupId),
@@ -51,24 +55,35 @@ public final class ShareGroupCalls {
 
     /** The progress in all topics that the client may describe. A partition with an error is left out. */
     public static AdminCall<SortedMap<TopicPartition, Progress>> progress(String groupId) {
+        return offsets(groupId).map(Offsets::progress);
+    }
+
+    /** The progress or the error of each partition, in all topics that the client may describe. */
+    public static SimpleCall<Offsets> offsets(String groupId) {
         var all = DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup.builder().groupId(groupId)
                 .topics(null).build();
         return new SimpleCall<>(Api.DESCRIBE_SHARE_GROUP_OFFSETS, new AdminCall.CoordinatorOf(groupId),
                 version -> DescribeShareGroupOffsetsRequest.builder().groups(List.of(all)).build(), (body, version) -> {
                     for (var group : DescribeShareGroupOffsetsResponse.read(body, version).groups()) {
-                        return group.errorCode() == 0 ? AdminCall.Response.of(progress(group))
+                        return group.errorCode() == 0 ? AdminCall.Response.of(offsets(group))
                                 : AdminCall.Response.failed(group.errorCode(), group.errorMessage());
                     }
                     throw GroupCalls.nothing("DescribeShareGroupOffsets", groupId);
                 });
     }
 
-    private static SortedMap<TopicPartition, Progress> progress(
-            DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup group) {
-        SortedMap<TopicPartition, Progress> all = new TreeMap<>();
-        group.topics().forEach(topic -> topic.partitions().stream().filter(each -> each.errorCode() == 0)
-                .forEach(each -> all.put(new TopicPartition(topic.topicName(), each.partitionIndex()),
-                        new Progress(topic.topicId(), each.startOffset(), each.lag()))));
+    private static Offsets offsets(DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup group) {
+        Offsets all = new Offsets(new TreeMap<>(), new TreeMap<>());
+        for (var topic : group.topics()) {
+            for (var each : topic.partitions()) {
+                TopicPartition partition = new TopicPartition(topic.topicName(), each.partitionIndex());
+                if (each.errorCode() == 0) {
+                    all.progress().put(partition, new Progress(topic.topicId(), each.startOffset(), each.lag()));
+                } else {
+                    all.errors().put(partition, ErrorCode.forCode(each.errorCode()));
+                }
+            }
+        }
         return all;
     }
 
@@ -103,7 +118,8 @@ public final class ShareGroupCalls {
 
     /** Deletes the state of a topic in a group without members. */
     public static AdminCall<Void> deleteOffsets(String groupId, String topic) {
-        var asked = DeleteShareGroupOffsetsRequest.DeleteShareGroupOffsetsRequestTopic.builder().topicName(topic).build();
+        var asked =
+                DeleteShareGroupOffsetsRequest.DeleteShareGroupOffsetsRequestTopic.builder().topicName(topic).build();
         return new SimpleCall<>(Api.DELETE_SHARE_GROUP_OFFSETS, new AdminCall.CoordinatorOf(groupId),
                 version -> DeleteShareGroupOffsetsRequest.builder().groupId(groupId).topics(List.of(asked)).build(),
                 (body, version) -> {

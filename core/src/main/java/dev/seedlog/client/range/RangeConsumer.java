@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a range of each partition or a number of records, alone or in a group, and then closes. In a group it commits
  * exactly the records that its listener has flushed.
  */
-public final class RangeConsumer {
+public final class RangeConsumer implements ClosingConsumer {
 
     private static final long NONE = -1;
 
@@ -88,11 +88,12 @@ public final class RangeConsumer {
     }
 
     /** Delivers no more records. At the end of the turn, the consumer commits and leaves its group. */
+    @Override
     public void close() {
         isCloseRequested = true;
     }
 
-    /** Whether the consumer waits for its group to assign the partitions. */
+    @Override
     public boolean isJoining() {
         return member != null && member.state() != MemberState.STABLE;
     }

@@ -5,14 +5,14 @@ import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Callbacks of a {@link RangeConsumer}. A null partition stands for the group. */
+/** Callbacks of a {@link ClosingConsumer}. A null partition stands for the group. */
 public interface RangeListener {
 
     /** A record in the range. The reader is only valid during this call. */
     void onRecord(TopicPartition partition, RecordReader record);
 
     /**
-     * Makes the records since the last call final, before their offsets can be committed.
+     * Makes the records since the last call final, before they can be committed or accepted.
      *
      * @return false if they may be lost; the consumer then closes without committing them
      */
@@ -23,6 +23,14 @@ public interface RangeListener {
 
     /** The log was truncated to this offset, so it has lost records that were read (KIP-320). */
     void onTruncated(TopicPartition partition, long offset);
+
+    /** A share group has assigned partitions to a member that had none. */
+    default void onJoined() {
+    }
+
+    /** A share group has not confirmed the acceptance of flushed records, so it may deliver them again. */
+    default void onAcceptFailed(ErrorCode error) {
+    }
 
     /**
      * No progress was possible for a while. The consumer keeps trying until it is closed.
@@ -37,7 +45,7 @@ public interface RangeListener {
     /**
      * The last call.
      *
-     * @param commitError {@code NONE} unless the group's offsets lack flushed records
+     * @param commitError {@code NONE} unless the group may deliver the last flushed records again
      */
     void onClosed(ErrorCode commitError);
 }

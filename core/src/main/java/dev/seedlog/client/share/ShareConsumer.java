@@ -10,10 +10,12 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -59,12 +61,15 @@ public final class ShareConsumer {
     private final ShareMessages messages;
     private final Timer turn;
     private final Timer backoff;
-    private final Map<Integer, ShareSession> sessions = new TreeMap<>();
+    private final SortedMap<Integer, ShareSession> sessions = new TreeMap<>();
     private final Set<Integer> failedBrokers = new TreeSet<>();
     private final Sessions owner = new Sessions();
     private ShareListener listener;
     private SortedSet<AssignedPartition> assigned = new TreeSet<>();
     private int maxRecords;
+    private long maxTotalRecords = Long.MAX_VALUE;
+    /** The broker whose turn it is, if the total limit has no room for a fetch from each. */
+    private int firstBrokerId;
     private int openedSessions;
     private boolean isClosing;
     private boolean isStopped;
@@ -97,6 +102,15 @@ public final class ShareConsumer {
     /** Replaces {@link ShareSettings#maxRecords} for later fetches. With 0, the consumer only acknowledges. */
     public void setMaxRecords(int count) {
         maxRecords = count;
+        wake();
+    }
+
+    /**
+     * Limits the records that all pending fetches ask for together. An application that wants only so many more records
+     * calls this after each response, and sets {@link ShareSettings#isRecordLimit}.
+     */
+    public void setMaxTotalRecords(long count) {
+        maxTotalRecords = count;
         wake();
     }
 
@@ -142,15 +156,31 @@ public final class ShareConsumer {
             sessions.values().forEach(ShareSession::close);
         } else if (!isStopped) {
             updateAssignment();
-            Map<Integer, SortedSet<AssignedPartition>> byLeader = byLeader();
-            sessions.forEach((brokerId, session) -> session.advance(byLeader.getOrDefault(brokerId, new TreeSet<>()),
-                    failedBrokers.contains(brokerId) ? 0 : maxRecords));
+            advanceSessions(byLeader());
         }
         boolean hasRemoved = sessions.values().removeIf(session -> session.hasEnded() && session.isIdle());
         if (isClosing && sessions.isEmpty()) {
             membership.leave();
         } else if (hasRemoved) {
             wake();
+        }
+    }
+
+    private void advanceSessions(Map<Integer, SortedSet<AssignedPartition>> byLeader) {
+        List<Integer> brokerIds = new ArrayList<>(sessions.tailMap(firstBrokerId).keySet());
+        brokerIds.addAll(sessions.headMap(firstBrokerId).keySet());
+        long room = maxTotalRecords - sessions.values().stream().mapToLong(ShareSession::requestedRecords).sum();
+        boolean hasSkipped = false;
+        for (int brokerId : brokerIds) {
+            ShareSession session = requireNonNull(sessions.get(brokerId));
+            if (room <= 0 && session.isIdle() && !hasSkipped) {
+                hasSkipped = true;
+                firstBrokerId = brokerId;
+            }
+            int requested = session.requestedRecords();
+            session.advance(byLeader.getOrDefault(brokerId, new TreeSet<>()),
+                    failedBrokers.contains(brokerId) ? 0 : (int) Math.min(maxRecords, room));
+            room -= session.requestedRecords() - requested;
         }
     }
 

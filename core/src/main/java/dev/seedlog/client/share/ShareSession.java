@@ -49,6 +49,8 @@ final class ShareSession {
     private int heldRecords;
     /** The records that it has settled since the last request. */
     private int unsentRecords;
+    /** The limit of the pending fetch; 0 if there is none. */
+    private int requestedRecords;
     private boolean isWaiting;
     private boolean hasEnded;
 
@@ -79,6 +81,10 @@ final class ShareSession {
         this.number = number;
         this.channel = channel;
         this.connection = channel.connections();
+    }
+
+    int requestedRecords() {
+        return requestedRecords;
     }
 
     boolean hasEnded() {
@@ -176,6 +182,7 @@ final class ShareSession {
 
     private void sent(ShareRequest request) {
         isWaiting = true;
+        requestedRecords = request.maxRecords();
         epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         unsentRecords = 0;
         acknowledgements.clear();
@@ -276,6 +283,7 @@ final class ShareSession {
 
         private void complete(ErrorCode error) {
             isWaiting = false;
+            requestedRecords = 0;
             owner.listener().onCompleted(request, error);
             if (error != ErrorCode.NONE && !hasEnded) {
                 lose();

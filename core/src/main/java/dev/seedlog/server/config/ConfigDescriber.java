@@ -123,7 +123,7 @@ public final class ConfigDescriber {
 
     /** All configurations of a group, sorted by name. */
     public List<Described> group(ConfigsImage configs, String group) {
-        TreePMap<String, String> own = configs.of(new ConfigResource(ConfigResource.GROUP, group));
+        TreePMap<String, String> own = configs.of(ConfigResource.group(group));
         List<Described> all = new ArrayList<>();
         for (ConfigKey key : ConfigDefinition.GROUP.keys()) {
             List<Value> values = ownValues(own, key, ConfigSource.GROUP);

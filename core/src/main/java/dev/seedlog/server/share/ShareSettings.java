@@ -93,7 +93,7 @@ final class ShareSettings {
 
     private Object own(String name) {
         ConfigKey key = ConfigDefinition.GROUP.key(name);
-        String value = metadata.image().configs().value(new ConfigResource(ConfigResource.GROUP, groupId), name);
+        String value = metadata.image().configs().value(ConfigResource.group(groupId), name);
         return requireNonNull(value == null ? key.defaultValue() : key.parse(value));
     }
 }

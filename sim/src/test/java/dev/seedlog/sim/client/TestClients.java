@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Client processes that run the code of a test, against a single broker or a fake of it. */
-final class TestClients {
+public final class TestClients {
 
     private static final List<HostPort> BROKER = List.of(new HostPort("broker", 9092));
 
@@ -30,7 +30,7 @@ final class TestClients {
     }
 
     /** Starts a client on a machine of its own. */
-    static SimNode start(SimulatedCluster cluster, String name, BiConsumer<ShardEnv, ClusterClient> onStart) {
+    public static SimNode start(SimulatedCluster cluster, String name, BiConsumer<ShardEnv, ClusterClient> onStart) {
         return start(cluster, name, Map.of(), onStart);
     }
 

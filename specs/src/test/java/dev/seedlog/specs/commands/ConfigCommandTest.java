@@ -51,8 +51,20 @@ class ConfigCommandTest {
     }
 
     @Test
+    void aGroupHasSettingsBeforeItExists() {
+        String key = "share.delivery.count.limit";
+        assertEquals("[{\"key\":\"" + key + "\",\"old_value\":\"5\",\"new_value\":\"3\"}]\n",
+                config("set --group workers " + key + "=3 --json").succeeds());
+        cluster.awaitUntil(() -> config("get -g workers " + key).succeeds().endsWith(" 3      group\n"));
+        config("unset --group workers " + key).succeeds();
+        cluster.awaitUntil(() -> config("get -g workers " + key).succeeds().endsWith(" 5      default\n"));
+        config("set -g workers group." + key + "=3").fails(ExitStatus.USAGE, "did you mean '" + key + "'?");
+        config("set -g workers share.auto.offset.reset=start").fails(ExitStatus.FAILURE, "latest, earliest or");
+    }
+
+    @Test
     void mistakesAreNamedAndSecretsAreHidden() {
-        config("get").fails(ExitStatus.USAGE, "name one of --topic NAME, --broker ID and --cluster");
+        config("get").fails(ExitStatus.USAGE, "name one of --topic NAME, --group ID, --broker ID and --cluster");
         config("get --broker 7").fails(ExitStatus.FAILURE, "broker 7 is down or does not exist");
         config("get -t ordres").fails(ExitStatus.FAILURE, "topic 'ordres'");
         config("set -t orders retention.ms=soon").fails(ExitStatus.FAILURE, "INVALID_CONFIG");

@@ -66,7 +66,7 @@ class RecordCommandsTest {
         };
     }
 
-    private static OutputStream closedPipe() {
+    static OutputStream closedPipe() {
         return failingOutput("Broken pipe");
     }
 
@@ -259,6 +259,12 @@ class RecordCommandsTest {
         "consume t -f 100% | malformed at '%'",
         "consume t -f %v --json | exclude each other",
         "consume t -g g -p 0 | exclude each other",
+        "consume t --share s -g g | --share and --group exclude each other",
+        "consume t --share s --group-protocol classic | --share and --group-protocol exclude each other",
+        "consume t --share s -p 0 | the group assigns the partitions",
+        "consume t --share s --until end | -n limits their number",
+        "consume t --share s --from start | seedlog group seek s --share --topic t",
+        "consume t --share s --read-committed | share.isolation.level=read_committed",
         "consume t -n 0 | at least 1",
         "consume t --from yesterday | 'yesterday' is not start, end",
         "produce t -f %k%v | needs a separator before %v",

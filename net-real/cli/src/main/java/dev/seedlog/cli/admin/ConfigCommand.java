@@ -3,8 +3,8 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** The commands for the configurations of topics and brokers. */
-@Command(name = "config", description = "Shows and changes the configurations of topics and running brokers.",
+/** The commands for the configurations of topics, groups and brokers. */
+@Command(name = "config", description = "Shows and changes the configurations of topics, groups and running brokers.",
         subcommands = {ConfigGet.class, ConfigSet.class, ConfigUnset.class})
 public final class ConfigCommand extends CommandGroup {
 

@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
 
 /** Shows configurations. */
 @Command(name = "get", description = {"Shows configurations, and where each value comes from.",
-    "The sources, strongest first: topic, broker and cluster (set while the brokers run), static (the broker's"
-            + " properties), default. For --cluster, only the keys that were set are listed."})
+    "The sources, strongest first: topic or group, broker and cluster (set while the brokers run), static (the"
+            + " broker's properties), default. For --cluster, only the keys that were set are listed."})
 @Examples({"seedlog config get --topic orders --no-defaults", "seedlog config get --broker 1 message.max.bytes"})
 final class ConfigGet extends ConfigSubcommand {
 

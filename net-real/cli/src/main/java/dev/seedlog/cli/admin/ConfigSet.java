@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 /** Sets configurations. */
 @Command(name = "set", description = "Sets configurations, all or none. They take effect without a restart.")
 @Examples({"seedlog config set --topic orders retention.ms=86400000",
+    "seedlog config set --group workers share.auto.offset.reset=earliest",
     "seedlog config set --cluster message.max.bytes=2000000"})
 final class ConfigSet extends ConfigSubcommand {
 

@@ -20,6 +20,9 @@ abstract class ConfigSubcommand extends ClientCommand {
     @Option(names = {"-t", "--topic"}, paramLabel = "NAME", description = "A topic.")
     private @Nullable String topic;
 
+    @Option(names = {"-g", "--group"}, paramLabel = "ID", description = "A group, which need not exist yet.")
+    private @Nullable String groupId;
+
     @Option(names = "--broker", paramLabel = "ID", description = "One broker, which must be running.")
     private @Nullable Integer brokerId;
 
@@ -28,8 +31,8 @@ abstract class ConfigSubcommand extends ClientCommand {
 
     @Override
     protected void validate() {
-        if (Stream.of(topic != null, brokerId != null, cluster).filter(isSet -> isSet).count() != 1) {
-            throw CommandFailure.usage("name one of --topic NAME, --broker ID and --cluster");
+        if (Stream.of(topic != null, groupId != null, brokerId != null, cluster).filter(isSet -> isSet).count() != 1) {
+            throw CommandFailure.usage("name one of --topic NAME, --group ID, --broker ID and --cluster");
         }
     }
 
@@ -46,6 +49,10 @@ abstract class ConfigSubcommand extends ClientCommand {
             Topics.find(session, topic);
             return new ResourceConfigs(session, ConfigResource.topic(topic), "topic '" + topic + "'", SimpleCall.ANY,
                     ConfigSource.TOPIC);
+        }
+        if (groupId != null) {
+            return new ResourceConfigs(session, ConfigResource.group(groupId), "group '" + groupId + "'",
+                    SimpleCall.ANY, ConfigSource.GROUP);
         }
         if (brokerId == null) {
             return new ResourceConfigs(session, ConfigResource.ALL_BROKERS, "the cluster", SimpleCall.ANY,

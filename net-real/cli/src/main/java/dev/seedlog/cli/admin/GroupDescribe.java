@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
 @Command(name = "describe", description = {"Shows the members of a group, and its lag in each partition.",
     "The lag is the end offset of a partition minus the offset that the group has committed. It is unknown in a"
             + " partition without a committed offset. If a leader is unreachable, the command shows the rest and"
-            + " fails."})
+            + " fails.",
+    "In a share group, the start offset is that of the oldest unfinished record, and the lag is the number of"
+            + " unfinished records."})
 @Examples("seedlog group describe billing")
 final class GroupDescribe extends ClientCommand {
 
@@ -41,6 +43,13 @@ final class GroupDescribe extends ClientCommand {
     protected void run(ClientSession session) {
         Groups groups = new Groups(session);
         GroupCalls.Group group = groups.describe(groupId);
+        if (group != null && Groups.isShare(group)) {
+            ShareGroupReport share = ShareGroupReport.fetch(session, group);
+            print(report(group).field("TOTAL LAG", share.totalLag())
+                    .table("MEMBERS", table(group.members(), share.ends())).table("PARTITIONS", share.partitions()));
+            CommandFailure.throwAll(share.failures());
+            return;
+        }
         // The end offsets are listed later, so that a busy group does not seem to be ahead of them.
         SortedMap<TopicPartition, Long> committed = groups.committedOffsets(groupId);
         if (group == null && committed.isEmpty()) {

@@ -10,24 +10,28 @@ import dev.seedlog.cli.client.Position;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.ShareGroupCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves the committed offsets of a group. */
+/** Moves the committed offsets of a group, or the start offsets of a share group. */
 @Command(name = "seek", description = {"Moves the offsets of a group, so that it reads records again or skips them.",
-    "The command shows the new offsets, and commits them only with --execute. The group must have no members."})
-@Examples({"seedlog group seek billing --to -1h", "seedlog group seek billing --to start --topic orders:0,1 --execute"})
+    "The command shows the new offsets, and commits them only with --execute. The group must have no members.",
+    "A share group forgets which records it has delivered and finished in these partitions."})
+@Examples({"seedlog group seek billing --to -1h", "seedlog group seek billing --to start --topic orders:0,1 --execute",
+    "seedlog group seek workers --share --topic jobs --to start --execute"})
 final class GroupSeek extends ClientCommand {
 
     private static final Pattern SELECTION = Pattern.compile("([^:,]+)(?::(\\d{1,9}(?:,\\d{1,9})*+))?");
@@ -46,6 +50,9 @@ final class GroupSeek extends ClientCommand {
             + " repeatable. Default: all topics in which the group has offsets.")
     private List<String> selections = new ArrayList<>();
 
+    @Option(names = "--share", description = "Creates a new group as a share group, instead of a consumer group.")
+    private boolean share;
+
     @Option(names = "--execute", description = "Commits the new offsets.")
     private boolean execute;
 
@@ -61,7 +68,19 @@ final class GroupSeek extends ClientCommand {
         if (group != null && !group.members().isEmpty()) {
             throw active();
         }
-        SortedMap<TopicPartition, Long> committed = groups.committedOffsets(groupId);
+        boolean isShare = group == null ? share : Groups.isShare(group);
+        if (share && !isShare) {
+            throw CommandFailure.failed("group '" + groupId + "' exists, and is no share group");
+        }
+        SortedMap<TopicPartition, @Nullable Long> committed = new TreeMap<>();
+        if (!isShare) {
+            committed.putAll(groups.committedOffsets(groupId));
+        } else if (group != null) {
+            ShareGroupCalls.Offsets old = groups.shareOffsets(groupId);
+            old.errors().keySet().forEach(partition -> committed.put(partition, null));
+            old.progress().forEach((partition, progress) -> committed.put(partition,
+                    progress.startOffset() < 0 ? null : progress.startOffset()));
+        }
         if (selections.isEmpty() && committed.isEmpty()) {
             throw group == null ? groups.notFound(groupId)
                     : CommandFailure.usage("group '" + groupId + "' has no offsets; name its topics with --topic");
@@ -73,7 +92,8 @@ final class GroupSeek extends ClientCommand {
         position.resolve(session, partitions, false)
                 .forEach((partition, resolved) -> offsets.put(partition, resolved.inLog()));
         if (execute) {
-            commit(session, offsets);
+            commit(session, isShare ? ShareGroupCalls.resetOffsets(groupId, offsets)
+                    : GroupCalls.commitOffsets(groupId, offsets));
         }
         Table table = new Table("TOPIC", "PARTITION", "OLD OFFSET", "NEW OFFSET");
         offsets.forEach((partition, offset) -> table.add(partition.topic(), partition.partition(),
@@ -87,10 +107,9 @@ final class GroupSeek extends ClientCommand {
         }
     }
 
-    private void commit(ClientSession session, Map<TopicPartition, Long> offsets) {
-        Pending<Void> commit = session.startChange("commit all offsets of group '" + groupId + "'",
-                GroupCalls.commitOffsets(groupId, offsets));
-        if (commit.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
+    private void commit(ClientSession session, AdminCall<Void> call) {
+        Pending<Void> commit = session.startChange("commit all offsets of group '" + groupId + "'", call);
+        if (commit.error() == ErrorCode.UNKNOWN_MEMBER_ID || commit.error() == ErrorCode.NON_EMPTY_GROUP) {
             // A member has joined since the group was described.
             throw active();
         }

@@ -7,6 +7,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.GroupCalls;
+import dev.seedlog.client.admin.ShareGroupCalls;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.SortedMap;
@@ -33,10 +34,11 @@ final class Groups {
         return lists;
     }
 
-    /** Describes a group; null if there is no classic, consumer or streams group with this id. */
+    /** Describes a group; null if there is no group with this id. */
     GroupCalls.@Nullable Group describe(String groupId) {
         for (AdminCall<GroupCalls.Group> call : List.of(GroupCalls.describe(groupId),
-                GroupCalls.describeConsumerGroup(groupId), GroupCalls.describeStreamsGroup(groupId))) {
+                GroupCalls.describeConsumerGroup(groupId), GroupCalls.describeStreamsGroup(groupId),
+                ShareGroupCalls.describe(groupId))) {
             Pending<GroupCalls.Group> group = session.start("describe group '" + groupId + "'", call);
             if (group.error() != ErrorCode.GROUP_ID_NOT_FOUND && group.error() != ErrorCode.UNSUPPORTED_VERSION
                     && !group.get().state().equals(DEAD)) {
@@ -48,6 +50,14 @@ final class Groups {
 
     SortedMap<TopicPartition, Long> committedOffsets(String groupId) {
         return session.call("fetch the offsets of group '" + groupId + "'", GroupCalls.committedOffsets(groupId));
+    }
+
+    ShareGroupCalls.Offsets shareOffsets(String groupId) {
+        return session.call("fetch the offsets of group '" + groupId + "'", ShareGroupCalls.offsets(groupId));
+    }
+
+    static boolean isShare(GroupCalls.Group group) {
+        return group.type().equals("share");
     }
 
     /** The failure for a group that does not exist, with a similar name if there is one. */

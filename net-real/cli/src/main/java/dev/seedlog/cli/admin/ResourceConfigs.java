@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The configurations of one topic, of one broker or of the cluster, as they were when the command began. */
+/** The configurations of one topic, group or broker, or of the cluster, as they were when the command began. */
 final class ResourceConfigs {
 
     private static final Cell HIDDEN = new Cell("(hidden)", null);
@@ -86,26 +86,34 @@ final class ResourceConfigs {
                 .map(key -> CommandFailure.usage(name + " has no configuration '" + key + "'" + hint(key))).toList());
     }
 
-    private boolean isTopic() {
-        return resource.type() == ConfigResource.TOPIC;
+    private boolean isOfBrokers() {
+        return resource.type() == ConfigResource.BROKER;
+    }
+
+    private ConfigDefinition definitions() {
+        return switch (resource.type()) {
+            case ConfigResource.TOPIC -> ConfigDefinition.TOPIC;
+            case ConfigResource.GROUP -> ConfigDefinition.GROUP;
+            default -> ConfigDefinition.BROKER;
+        };
     }
 
     private Optional<ConfigKey> definition(String key) {
-        return isTopic() ? ConfigDefinition.TOPIC.find(key)
-                : ConfigDefinition.BROKER.find(key).or(() -> ListenerKey.parse(key).map(ListenerKey::key));
+        return definitions().find(key)
+                .or(() -> isOfBrokers() ? ListenerKey.parse(key).map(ListenerKey::key) : Optional.empty());
     }
 
-    /** Topics and brokers have different names for one setting, such as retention.ms and log.retention.ms. */
+    /** Brokers have other names for the settings of topics and groups, such as log.retention.ms for retention.ms. */
     private String hint(String key) {
-        for (ConfigKey ofTopics : ConfigDefinition.TOPIC.keys()) {
-            for (ConfigSynonym ofBrokers : ofTopics.synonyms()) {
-                if (key.equals(isTopic() ? ofBrokers.name() : ofTopics.name())) {
-                    return "; did you mean '" + (isTopic() ? ofTopics.name() : ofBrokers.name()) + "'?";
+        for (ConfigKey specific : (isOfBrokers() ? ConfigDefinition.TOPIC : definitions()).keys()) {
+            for (ConfigSynonym ofBrokers : specific.synonyms()) {
+                if (key.equals(isOfBrokers() ? specific.name() : ofBrokers.name())) {
+                    return "; did you mean '" + (isOfBrokers() ? ofBrokers.name() : specific.name()) + "'?";
                 }
             }
         }
         Set<String> known = new TreeSet<>(configs.keySet());
-        (isTopic() ? ConfigDefinition.TOPIC : ConfigDefinition.BROKER).keys().forEach(each -> known.add(each.name()));
+        definitions().keys().forEach(each -> known.add(each.name()));
         return Spelling.hint(key, known);
     }
 

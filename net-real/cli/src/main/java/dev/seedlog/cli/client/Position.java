@@ -17,6 +17,9 @@ public final class Position {
     public static final String FORMS = "start, end, an offset, -N (N offsets before the end), or a time: "
             + Times.FORMS;
 
+    /** The log start offset. */
+    public static final Position START = new Position(Kind.START, 0);
+
     private enum Kind {
         START, BEFORE_END, OFFSET, TIME
     }
@@ -64,7 +67,7 @@ public final class Position {
      */
     public static Position parse(String text, long nowMs) {
         if (text.equals("start") || text.equals("earliest")) {
-            return new Position(Kind.START, 0);
+            return START;
         }
         if (text.equals("end") || text.equals("latest")) {
             return new Position(Kind.BEFORE_END, 0);

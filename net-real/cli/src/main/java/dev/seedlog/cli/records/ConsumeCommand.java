@@ -1,5 +1,7 @@
 package dev.seedlog.cli.records;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.client.ClientCommand;
@@ -11,6 +13,7 @@ import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.range.RangeSettings;
+import dev.seedlog.client.range.ShareRangeConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -23,10 +26,15 @@ import picocli.CommandLine.Parameters;
 /** Prints the records of topics. */
 @Command(name = "consume", description = {"Prints the records of topics.", "",
     "Without --until or -n it waits for new records until Ctrl-C. With --group it shares the partitions with the other"
-            + " members, continues at the group's offsets, and commits the records that it has printed."})
+            + " members, continues at the group's offsets, and commits the records that it has printed.",
+    "",
+    "With --share it takes records from a queue, and accepts those that it has printed. A new share group begins at the"
+            + " end of each partition. To begin at the start, first run:",
+    "  seedlog config set --group GROUP share.auto.offset.reset=earliest"})
 @Examples({"seedlog consume orders --until end",
     "seedlog consume orders --from -1h -f '%p/%o %k: %v\\n'",
-    "seedlog consume orders --group billing -n 10"})
+    "seedlog consume orders --group billing -n 10",
+    "seedlog consume jobs --share workers -n 1"})
 public final class ConsumeCommand extends ClientCommand {
 
     /** The defaults of Kafka's consumer. */
@@ -38,11 +46,10 @@ public final class ConsumeCommand extends ClientCommand {
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "The names of the topics.")
     private List<String> topics = new ArrayList<>();
 
-    @Option(names = "--from", paramLabel = "POSITION", converter = Position.Converter.class, defaultValue = "start",
+    @Option(names = "--from", paramLabel = "POSITION", converter = Position.Converter.class,
             description = "The first record of each partition: " + Position.FORMS + ". Default: start. In a group, it"
                     + " only applies to partitions without a committed offset.")
-    @LateInit
-    private Position from;
+    private @Nullable Position from;
 
     @Option(names = "--until", paramLabel = "POSITION", converter = Position.Converter.class,
             description = "Ends before this position; 'end' is the end of each partition when the command starts.")
@@ -57,10 +64,12 @@ public final class ConsumeCommand extends ClientCommand {
     @Option(names = {"-g", "--group"}, paramLabel = "GROUP", description = "Joins this consumer group.")
     private @Nullable String group;
 
-    @Option(names = "--group-protocol", paramLabel = "PROTOCOL", defaultValue = "classic",
+    @Option(names = "--group-protocol", paramLabel = "PROTOCOL",
             description = "The protocol of the group member: classic, or consumer (KIP-848). Default: classic.")
-    @LateInit
-    private String groupProtocol;
+    private @Nullable String groupProtocol;
+
+    @Option(names = "--share", paramLabel = "GROUP", description = "Joins this share group (KIP-932).")
+    private @Nullable String shareGroup;
 
     @Option(names = "--read-committed", description = "Leaves out the records of aborted and open transactions.")
     private boolean readCommitted;
@@ -81,6 +90,9 @@ public final class ConsumeCommand extends ClientCommand {
         if (maxRecords < 1) {
             throw CommandFailure.usage("--num must be at least 1");
         }
+        if (shareGroup != null) {
+            validateShare(shareGroup);
+        }
         if (group != null && !partitions.isEmpty()) {
             throw CommandFailure.usage("--group and --partitions exclude each other: the group assigns the partitions");
         }
@@ -93,8 +105,28 @@ public final class ConsumeCommand extends ClientCommand {
         }
     }
 
+    private void validateShare(String groupId) {
+        if (groupId.isBlank()) {
+            throw CommandFailure.usage("--share needs the id of a group");
+        }
+        rejectWithShare(group != null, "--group", "a group is either a share group or a consumer group");
+        rejectWithShare(groupProtocol != null, "--group-protocol", "share groups have one protocol");
+        rejectWithShare(!partitions.isEmpty(), "--partitions", "the group assigns the partitions");
+        rejectWithShare(until != null, "--until", "the broker chooses the records; -n limits their number");
+        rejectWithShare(from != null, "--from", "all members have one position; 'seedlog group seek " + groupId
+                + " --share --topic " + topics.get(0) + " --to POSITION' moves it");
+        rejectWithShare(readCommitted, "--read-committed", "all members have one isolation level; run 'seedlog config"
+                + " set --group " + groupId + " share.isolation.level=read_committed'");
+    }
+
+    private static void rejectWithShare(boolean isSet, String option, String reason) {
+        if (isSet) {
+            throw CommandFailure.usage("--share and " + option + " exclude each other: " + reason);
+        }
+    }
+
     private GroupProtocol protocol() {
-        return switch (groupProtocol) {
+        return switch (requireNonNullElse(groupProtocol, "classic")) {
             case "classic" -> GroupProtocol.RANGE;
             case "consumer" -> GroupProtocol.CONSUMER;
             default -> throw CommandFailure.usage("--group-protocol must be classic or consumer");
@@ -103,18 +135,30 @@ public final class ConsumeCommand extends ClientCommand {
 
     @Override
     protected void run(ClientSession session) {
+        ConsumeRun run = new ConsumeRun(session, printer, this::warn);
+        if (shareGroup == null) {
+            run.consume(range(session), readCommitted);
+            return;
+        }
+        List<String> names = topics.stream().distinct().toList();
+        names.forEach(topic -> Topics.find(session, topic));
+        run.consume(new ShareRangeConsumer.Settings(shareGroup, names, maxRecords, session.timeout().toNanos()),
+                ShareStartHint.fetch(session, shareGroup, names));
+    }
+
+    private RangeSettings range(ClientSession session) {
         List<TopicPartition> chosen = topics.stream().distinct()
                 .flatMap(topic -> Topics.partitions(Topics.find(session, topic), partitions).stream()).toList();
         SortedMap<TopicPartition, Long> starts = new TreeMap<>();
         SortedMap<TopicPartition, Long> ends = new TreeMap<>();
-        from.resolve(session, chosen, readCommitted).forEach((partition, at) -> starts.put(partition, at.inLog()));
+        requireNonNullElse(from, Position.START).resolve(session, chosen, readCommitted)
+                .forEach((partition, at) -> starts.put(partition, at.inLog()));
         if (until != null) {
             until.resolve(session, chosen, readCommitted).forEach((partition, at) -> ends.put(partition, at.offset()));
         }
         GroupSettings membership = group == null ? null : new GroupSettings(group, null, SESSION_TIMEOUT_MS,
                 REBALANCE_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, protocol(), true, AUTO_COMMIT_INTERVAL_MS);
-        RangeSettings settings = new RangeSettings(starts, ends, maxRecords, partitions.isEmpty() && until == null,
+        return new RangeSettings(starts, ends, maxRecords, partitions.isEmpty() && until == null,
                 membership, session.timeout().toNanos());
-        new ConsumeRun(session, settings, printer, this::warn).consume(readCommitted);
     }
 }

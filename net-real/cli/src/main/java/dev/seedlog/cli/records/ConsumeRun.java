@@ -1,7 +1,5 @@
 package dev.seedlog.cli.records;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
@@ -9,10 +7,13 @@ import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.SessionProgram;
 import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.produce.ProducerRecord;
+import dev.seedlog.client.range.ClosingConsumer;
 import dev.seedlog.client.range.RangeConsumer;
 import dev.seedlog.client.range.RangeListener;
 import dev.seedlog.client.range.RangeSettings;
+import dev.seedlog.client.range.ShareRangeConsumer;
 import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordHeader;
 import dev.seedlog.record.RecordReader;
@@ -22,11 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of {@code consume}. The session's event loop prints the records, so a slow reader of the output slows down
- * the fetches, and no offset is committed before its record is written.
+ * the fetches, and no record is committed or accepted before it is written.
  */
 final class ConsumeRun implements RangeListener {
 
@@ -34,27 +36,34 @@ final class ConsumeRun implements RangeListener {
     private static final int FETCH_BYTES = 8 * 1024 * 1024;
     private static final int PARTITION_FETCH_BYTES = 1024 * 1024;
     private static final long RETRY_BACKOFF_NANOS = Nanos.ofMillis(100);
+    private static final String ACCEPT = "accept printed records, so the group may deliver them again";
 
     private final ClientSession session;
-    private final RangeSettings settings;
     private final RecordPrinter printer;
     private final Consumer<String> warnings;
     private final CompletableFuture<List<CommandFailure>> closed = new CompletableFuture<>();
+
+    @LateInit
+    private Scope scope;
 
     /** These belong to the event loop. */
     private final List<CommandFailure> failures = new ArrayList<>();
     @LateInit
     private SessionProgram clients;
     @LateInit
-    private RangeConsumer consumer;
+    private ClosingConsumer consumer;
+    private List<String> hints = List.of();
     private long printed;
     private long printedAtLastCheck;
     private boolean hasOutputFailed;
     private boolean hasWarnedOfStall;
 
-    ConsumeRun(ClientSession session, RangeSettings settings, RecordPrinter printer, Consumer<String> warnings) {
+    /** The facts about a run that its messages depend on. */
+    private record Scope(@Nullable String groupId, boolean isShare, boolean hasEnds, long maxRecords) {
+    }
+
+    ConsumeRun(ClientSession session, RecordPrinter printer, Consumer<String> warnings) {
         this.session = session;
-        this.settings = settings;
         this.printer = printer;
         this.warnings = warnings;
     }
@@ -64,15 +73,28 @@ final class ConsumeRun implements RangeListener {
      *
      * @throws CommandFailure if the run ends in another way
      */
-    void consume(boolean readCommitted) {
+    void consume(RangeSettings settings, boolean readCommitted) {
         // An idle partition must get several responses before it would count as stalled.
         int maxWaitMs = (int) Math.min(MAX_WAIT_MS, session.timeout().toMillis() / 4);
         FetcherSettings fetching = new FetcherSettings(maxWaitMs, 1, FETCH_BYTES, PARTITION_FETCH_BYTES, false,
                 RETRY_BACKOFF_NANOS, readCommitted, "");
+        GroupSettings group = settings.group();
+        scope = new Scope(group == null ? null : group.groupId(), false, !settings.ends().isEmpty(),
+                settings.maxRecords());
+        run(reader -> new RangeConsumer(clients.env(), clients.cluster(), settings, fetching, reader, this));
+    }
+
+    /** The same in a share group. The hints are printed after it has joined. */
+    void consume(ShareRangeConsumer.Settings settings, List<String> startHints) {
+        hints = startHints;
+        scope = new Scope(settings.groupId(), true, false, settings.maxRecords());
+        run(reader -> new ShareRangeConsumer(clients.env(), clients.cluster(), settings, reader, this));
+    }
+
+    private void run(Function<RecordReader, ClosingConsumer> start) {
         session.execute(started -> {
             clients = started;
-            consumer = new RangeConsumer(clients.env(), clients.cluster(), settings, fetching,
-                    new RecordReader(clients.codecs()), this);
+            consumer = start.apply(new RecordReader(clients.codecs()));
         });
         session.awaitUntil(closed::isDone, this::describeWait);
         if (!closed.isDone()) {
@@ -80,7 +102,8 @@ final class ConsumeRun implements RangeListener {
             session.execute(unused -> fail(interrupted));
             if (!session.awaitUntil(closed::isDone, ClientSession.GRACE_AFTER_INTERRUPT)) {
                 throw new CommandFailure(interrupted.kind(), "interrupted"
-                        + (settings.group() == null ? "" : "; the last offsets may not be committed"));
+                        + (scope.groupId() == null ? "" : scope.isShare() ? "; the last records may not be accepted"
+                                : "; the last offsets may not be committed"));
             }
         }
         CommandFailure.throwAll(closed.join());
@@ -95,7 +118,7 @@ final class ConsumeRun implements RangeListener {
         if (consumer.isJoining()) {
             return "to " + action(null);
         }
-        return settings.ends().isEmpty() ? "for new records; Ctrl-C ends the command" : "for the records up to --until";
+        return scope.hasEnds() ? "for the records up to --until" : "for new records; Ctrl-C ends the command";
     }
 
     @Override
@@ -139,6 +162,17 @@ final class ConsumeRun implements RangeListener {
     }
 
     @Override
+    public void onJoined() {
+        hints.forEach(warnings);
+        hints = List.of();
+    }
+
+    @Override
+    public void onAcceptFailed(ErrorCode error) {
+        warnings.accept(String.valueOf(clients.failure(ACCEPT, error, null).getMessage()));
+    }
+
+    @Override
     public void onStalled(@Nullable TopicPartition partition, ErrorCode error) {
         CommandFailure stall = error != ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE
                 ? clients.failure(action(partition), error, null)
@@ -146,7 +180,7 @@ final class ConsumeRun implements RangeListener {
                         + " the records, but sends none; its log says whether an object store fails");
         if (partition != null && !clients.cluster().view().knows(partition.topic())) {
             fail(CommandFailure.failed("topic '" + partition.topic() + "' was deleted"));
-        } else if (!settings.ends().isEmpty() || settings.maxRecords() != Long.MAX_VALUE) {
+        } else if (scope.hasEnds() || scope.maxRecords() != Long.MAX_VALUE) {
             // A script waits for the end of this command.
             fail(stall);
         } else if (!hasWarnedOfStall) {
@@ -157,24 +191,32 @@ final class ConsumeRun implements RangeListener {
 
     @Override
     public void onFailed(@Nullable TopicPartition partition, ErrorCode error, @Nullable String message) {
-        boolean isStored = error == ErrorCode.CORRUPT_MESSAGE && message == null;
-        fail(clients.failure(action(partition), error,
-                isStored ? "its leader cannot read the records; its log names the file or object" : message));
+        fail(clients.failure(action(partition), error, message == null ? explain(error) : message));
+    }
+
+    /** Null if the error's own text says enough. */
+    private @Nullable String explain(ErrorCode error) {
+        return switch (error) {
+            case CORRUPT_MESSAGE -> "its leader cannot read the records; its log names the file or object";
+            case GROUP_ID_NOT_FOUND -> scope.isShare() ? "it exists, and is no share group" : null;
+            case UNSUPPORTED_VERSION -> scope.isShare() ? "the cluster needs the feature share.version" : null;
+            default -> null;
+        };
     }
 
     @Override
     public void onClosed(ErrorCode commitError) {
         if (commitError != ErrorCode.NONE) {
-            failures.add(clients.failure("commit the last offsets, so the group may get records again", commitError,
-                    null));
+            failures.add(clients.failure(
+                    scope.isShare() ? ACCEPT : "commit the last offsets, so the group may get records again",
+                    commitError, null));
         }
         closed.complete(List.copyOf(failures));
         session.signal();
     }
 
     private String action(@Nullable TopicPartition partition) {
-        return partition == null ? "join group '" + requireNonNull(settings.group()).groupId() + "'"
-                : "fetch " + partition;
+        return partition == null ? "join group '" + scope.groupId() + "'" : "fetch " + partition;
     }
 
     private void fail(CommandFailure failure) {
