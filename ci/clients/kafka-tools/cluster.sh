@@ -17,7 +17,7 @@ tools=org.apache.kafka.tools
 topics() { tool $tools.TopicCommand --bootstrap-server "$bootstrap" "$@"; }
 quorum() { tool $tools.MetadataQuorumCommand --bootstrap-server "$bootstrap" "$@"; }
 reassign() { tool $tools.reassign.ReassignPartitionsCommand --bootstrap-server "$bootstrap" "$@"; }
-configs() { tool kafka.admin.ConfigCommand --bootstrap-server "$bootstrap" "$@"; }
+configs() { tool $tools.ConfigCommand --bootstrap-server "$bootstrap" "$@"; }
 elect() { tool $tools.LeaderElectionCommand --bootstrap-server "$bootstrap" "$@"; }
 
 # Prints the leader and the replicas of a topic's only partition.

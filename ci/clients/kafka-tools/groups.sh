@@ -20,7 +20,7 @@ topics() { tool $tools.TopicCommand "$@"; }
 all_groups() { tool $tools.GroupsCommand --list "$@"; }
 consumers() { tool $tools.consumer.group.ConsumerGroupCommand "$@"; }
 streams() { tool $tools.streams.StreamsGroupCommand "$@"; }
-configs() { tool kafka.admin.ConfigCommand --entity-type groups --entity-name "$@"; }
+configs() { tool $tools.ConfigCommand --entity-type groups --entity-name "$@"; }
 seedlog_group() { bin/seedlog group "$@" --bootstrap-server "$bootstrap" | tee -a "$folder/client"; }
 
 # columns COLUMNS COMMAND...: prints these columns of a table, sorted, without the heading, in one line

@@ -16,7 +16,7 @@ tools=org.apache.kafka.tools
 topics() { tool $tools.TopicCommand "${connection[@]}" "$@"; }
 produce() { tool $tools.ConsoleProducer "${connection[@]}" --topic "$@"; }
 consume() { tool $tools.consumer.ConsoleConsumer "${connection[@]}" --topic "$@" 2>>"$folder/client"; }
-configs() { tool kafka.admin.ConfigCommand "${connection[@]}" "$@"; }
+configs() { tool $tools.ConfigCommand "${connection[@]}" "$@"; }
 offsets() { tool $tools.GetOffsetShell "${connection[@]}" "$@"; }
 groups() { tool $tools.consumer.group.ConsumerGroupCommand "${connection[@]}" "$@" 2>>"$folder/client"; }
 dump_log() { tool $tools.DumpLogSegments "$@"; }
