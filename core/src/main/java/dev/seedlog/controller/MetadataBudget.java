@@ -6,6 +6,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.env.Clock;
 import dev.seedlog.machine.StateBudget;
 import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metric.MetricReport;
@@ -24,8 +25,6 @@ public final class MetadataBudget {
     private static final int TOKEN_SHARES = 8;
     /** This part of the topics' bytes and of each broker's replicas is kept for administrators. */
     private static final int RESERVED_PART = 16;
-    /** Brokers create these when they are first used. Groups and transactions must work in a full cluster. */
-    private static final List<String> INTERNAL_TOPICS = List.of("__consumer_offsets", "__transaction_state");
 
     private final Map<MetadataAccount.Kind, StateBudget> budgets = new EnumMap<>(MetadataAccount.Kind.class);
 
@@ -94,10 +93,11 @@ public final class MetadataBudget {
         return broker == null ? ofKind : broker.maxReplicas().orElse(ofKind);
     }
 
+    /** Brokers create these when they are first used. Groups and transactions must work in a full cluster. */
     private static boolean createsOnlyInternalTopics(List<MetadataRecord> records) {
         List<String> created = records.stream().filter(record -> record.value() instanceof TopicRecord)
                 .map(record -> ((TopicRecord) record.value()).name()).toList();
-        return !created.isEmpty() && INTERNAL_TOPICS.containsAll(created);
+        return !created.isEmpty() && created.stream().allMatch(InternalTopics::contains);
     }
 
     /** Reports the fullest account of each kind. */

@@ -5,20 +5,13 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.MemoryRegion;
 import dev.seedlog.base.Nanos;
-import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.base.config.TopicConfig;
-import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.env.DiskException;
 import dev.seedlog.env.Timer;
 import dev.seedlog.machine.Reply;
-import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.replica.fetch.ConsumerRead;
-import dev.seedlog.server.config.EffectiveTopicConfigs;
 import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.share.InFlightRecords;
 import dev.seedlog.wire.Api;
@@ -80,38 +73,22 @@ final class DeadLetterWrite {
     }
 
     private void attempt() {
-        MetadataImage image = shard.metadata().image();
-        Config broker = context.settings().broker();
-        String name = partition.settings().deadLetterTopic();
-        String prefix = broker.getRequiredString(BrokerConfigKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
-        TopicImage topic = image.topics().topic(name);
-        if (name.isEmpty() || name.startsWith("__") || !name.startsWith(prefix)) {
-            giveUp("its name does not begin with errors.deadletterqueue.topic.name.prefix=" + prefix);
-        } else if (topic == null
-                && broker.getBoolean(BrokerConfigKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE)) {
-            create(name);
-        } else if (topic == null) {
-            giveUp("it does not exist, and errors.deadletterqueue.auto.create.topics.enable is false");
+        DeadLetterTopic topic =
+                new DeadLetterTopic(partition.settings().deadLetterTopic(), context.settings().broker(), shard);
+        String obstacle = topic.obstacle();
+        TopicImage image = topic.image();
+        if (obstacle != null) {
+            giveUp(obstacle);
+        } else if (image == null) {
+            create(topic.creation(TIMEOUT_MS));
+        } else if (shard.turnBudget().isSpent()) {
+            attempts.startIn(0);
         } else {
-            TopicConfig config = new EffectiveTopicConfigs(shard.node()).of(image.configs(), name);
-            if (!config.getBoolean(TopicConfigKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE)) {
-                giveUp("it lacks errors.deadletterqueue.group.enable=true");
-            } else if (shard.turnBudget().isSpent()) {
-                attempts.startIn(0);
-            } else {
-                produce(topic, config.getInt(TopicConfigKeys.MAX_MESSAGE_BYTES));
-            }
+            produce(image, topic.maxBatchBytes());
         }
     }
 
-    private void create(String name) {
-        CreateTopicsRequest request = CreateTopicsRequest.builder().timeoutMs(TIMEOUT_MS)
-                .topics(List.of(CreateTopicsRequest.CreatableTopic.builder().name(name).numPartitions(-1)
-                        .replicationFactor((short) -1)
-                        .configs(List.of(setting(TopicConfigKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE, "true"),
-                                setting(TopicConfigKeys.MESSAGE_TIMESTAMP_TYPE, "CreateTime")))
-                        .build()))
-                .build();
+    private void create(CreateTopicsRequest request) {
         shard.brokers().send(shard.node().nodeId(), Api.CREATE_TOPICS, Api.CREATE_TOPICS.highestVersion(), request,
                 CreateTopicsResponse::read, 2L * TIMEOUT_MS, reply(response -> {
                     ErrorCode error = ErrorCode.forCode(response.topics().get(0).errorCode());
@@ -121,10 +98,6 @@ final class DeadLetterWrite {
                         onError(error);
                     }
                 }));
-    }
-
-    private static CreateTopicsRequest.CreatableTopicConfig setting(ConfigKey key, String value) {
-        return CreateTopicsRequest.CreatableTopicConfig.builder().name(key.name()).value(value).build();
     }
 
     /** The partition is that of the source, modulo their number. */

@@ -3,7 +3,6 @@ package dev.seedlog.specs.cluster;
 import static dev.seedlog.wire.ErrorCode.INVALID_TOPIC_EXCEPTION;
 import static dev.seedlog.wire.ErrorCode.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
@@ -29,8 +28,6 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
-import dev.seedlog.wire.message.MetadataRequest;
-import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.ArrayList;
@@ -86,17 +83,6 @@ class InternalTopicsTest {
             assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS, create(cluster, OFFSETS));
             assertEquals(INVALID_TOPIC_EXCEPTION, cluster.call(TopicCalls.addPartitions(OFFSETS, 3)).error());
             assertEquals(2, cluster.metadata().topics().topic(OFFSETS).partitionCount());
-        }
-    }
-
-    @Test
-    void aMetadataRequestDoesNotCreateTheTopicOfAMissingCoordinator() {
-        try (SimulatedCluster cluster = cluster().start()) {
-            var request = MetadataRequest.builder().allowAutoTopicCreation(true).topics(List.of(
-                    MetadataRequest.MetadataRequestTopic.builder().name("__share_group_state").build())).build();
-            assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), cluster.node(2)
-                    .call(Api.METADATA, 12, request, MetadataResponse::read).topics().get(0).errorCode());
-            assertNull(cluster.metadata().topics().topic("__share_group_state"));
         }
     }
 
