@@ -7,8 +7,8 @@ import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.node.Topology;
 import dev.seedlog.sim.workload.admin.SetupProgram;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
-import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,13 +81,17 @@ public record FaultTargets(
         }
         WorkloadPlan workload = plan.workload();
         workload.topics().forEach(topic -> leaders.addAll(leaders(topic.name(), topic.partitions())));
-        if (workload.has(MemberPlan.class) || workload.has(TransactionPlan.Pipeline.class)) {
+        if (workload.hasGroups()) {
             int partitions = number(plan, BrokerConfigKeys.OFFSETS_TOPIC_NUM_PARTITIONS);
             leaders.addAll(leaders(InternalTopics.CONSUMER_OFFSETS, partitions));
         }
         if (workload.has(TransactionPlan.Writer.class)) {
             int partitions = number(plan, BrokerConfigKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS);
             leaders.addAll(leaders(InternalTopics.TRANSACTION_STATE, partitions));
+        }
+        if (workload.has(WorkerPlan.class)) {
+            int partitions = number(plan, BrokerConfigKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS);
+            leaders.addAll(leaders(InternalTopics.SHARE_GROUP_STATE, partitions));
         }
         return leaders;
     }

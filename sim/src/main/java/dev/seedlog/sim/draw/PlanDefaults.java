@@ -7,6 +7,7 @@ import dev.seedlog.client.fetch.FetcherSettings;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.produce.ProducerSettings;
+import dev.seedlog.client.share.ShareSettings;
 import dev.seedlog.client.txn.ConsumeTransformProduce;
 import dev.seedlog.client.txn.TransactionSettings;
 import dev.seedlog.metadata.MetadataVersion;
@@ -22,8 +23,10 @@ import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.MemberBehavior;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
+import dev.seedlog.sim.workload.plan.QueuePlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.wire.Api;
 import java.util.EnumSet;
 import java.util.List;
@@ -141,6 +144,9 @@ public final class PlanDefaults {
                     FETCHING.committedOnly(), "lists", PAUSE_NANOS);
             case ADMIN -> new AdminPlan(client, PAUSE_NANOS, AdminAction.usual());
             case OPERATOR -> operator(client, plan.topology(), plan.settings().features().version());
+            case WORKER -> new WorkerPlan(client, new ShareSettings("queue-0", 10, false, 500, 1 << 20), topics, 0,
+                    BACKOFF_NANOS, 5, 0);
+            case QUEUE -> new QueuePlan(client, id, Map.of(QueuePlan.OFFSET_RESET, "earliest"), 0);
         };
     }
 

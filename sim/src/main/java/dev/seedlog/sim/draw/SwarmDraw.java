@@ -77,6 +77,7 @@ public final class SwarmDraw {
         } else if (!topology.isSole() && root.fork("dialects").nextInt(MIXED_RUNS) == 0) {
             plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
         }
+        plan = QueueDraw.applyTo(plan, root.fork("queues"));
         plan = plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
         return WindowDraw.addTo(plan, root.fork("windows"));
     }

@@ -9,6 +9,8 @@ public enum Window implements Target {
     GROUP_APPEND("appends a group record", 1),
     /** A transaction coordinator waits for the commit of a record. */
     TRANSACTION_APPEND("appends a transaction record", 3),
+    /** A share coordinator waits for the commit of a record. */
+    SHARE_APPEND("appends a share record", 1),
     /** The active controller waits for the commit of a record. */
     METADATA_APPEND("appends a metadata record", 1),
     /** The leader of the quorum uses a voter set that is not committed. */
@@ -49,7 +51,7 @@ public enum Window implements Target {
 
     /** Whether the window ends with a commit, which needs the other replicas. */
     public boolean endsWithCommit() {
-        return this == GROUP_APPEND || this == TRANSACTION_APPEND || isOfMetadataLog();
+        return this == GROUP_APPEND || this == TRANSACTION_APPEND || this == SHARE_APPEND || isOfMetadataLog();
     }
 
     /** Whether the window begins with an append to the metadata log. */

@@ -4,9 +4,9 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.draw.Fault.Scheduled;
 import dev.seedlog.sim.draw.Fault.Timing;
-import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +46,8 @@ final class WindowDraw {
         WorkloadPlan work = plan.workload();
         return switch (window) {
             case METADATA_APPEND, CHECKPOINT, QUORUM_STATE -> true;
-            case GROUP_APPEND -> work.has(MemberPlan.class) || work.has(TransactionPlan.Pipeline.class);
+            case GROUP_APPEND -> work.hasGroups();
+            case SHARE_APPEND -> work.has(WorkerPlan.class);
             case TRANSACTION_APPEND -> work.has(TransactionPlan.Writer.class);
             case VOTERS_APPEND -> plan.topology().changingVoters();
             case SNAPSHOT -> plan.settings().node().containsKey(SwarmDraw.SNAPSHOT_BYTES);
@@ -58,7 +59,7 @@ final class WindowDraw {
     /** A window that few plans have is drawn in more of them. */
     private static int percent(Window window) {
         return switch (window) {
-            case TRANSACTION_APPEND, VOTERS_APPEND, SNAPSHOT, COMPACTION -> RARE_PERCENT;
+            case TRANSACTION_APPEND, SHARE_APPEND, VOTERS_APPEND, SNAPSHOT, COMPACTION -> RARE_PERCENT;
             case METADATA_APPEND, CHECKPOINT, QUORUM_STATE, GROUP_APPEND -> COMMON_PERCENT;
             default -> 2 * COMMON_PERCENT;
         };

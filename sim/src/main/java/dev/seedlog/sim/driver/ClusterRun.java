@@ -3,6 +3,7 @@ package dev.seedlog.sim.driver;
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.ShareEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.ClusterChanges;
 import dev.seedlog.metadata.MetadataChange;
@@ -81,6 +82,10 @@ final class ClusterRun {
         if (event instanceof CoordinatorEvent.Converted converted) {
             totals.add(converted.type().equals("classic") ? Totals.Count.GROUPS_DOWNGRADED
                     : Totals.Count.GROUPS_UPGRADED, 1);
+        } else if (event instanceof ShareEvent.PartitionLoaded) {
+            totals.add(Totals.Count.SHARE_LOADS, 1);
+        } else if (event instanceof ShareEvent.LocksExpired expired) {
+            totals.add(Totals.Count.SHARE_LOCKS_EXPIRED, expired.count());
         }
         nemesis.onEvent(node, event);
         if (hasFaults && event instanceof MachineEvent.End) {

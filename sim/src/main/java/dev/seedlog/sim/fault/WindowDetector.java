@@ -21,8 +21,8 @@ import java.util.Map;
 final class WindowDetector implements IoObserver, WorldObserver {
 
     private static final Map<String, Window> APPENDS = Map.of(InternalTopics.CONSUMER_OFFSETS, Window.GROUP_APPEND,
-            InternalTopics.TRANSACTION_STATE, Window.TRANSACTION_APPEND, MetadataPartition.TOPIC,
-            Window.METADATA_APPEND);
+            InternalTopics.TRANSACTION_STATE, Window.TRANSACTION_APPEND, InternalTopics.SHARE_GROUP_STATE,
+            Window.SHARE_APPEND, MetadataPartition.TOPIC, Window.METADATA_APPEND);
 
     /** Receives the windows in the middle of a turn, before any of its output has left the node. */
     interface Listener {

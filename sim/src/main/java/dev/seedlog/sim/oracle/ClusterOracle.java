@@ -5,6 +5,7 @@ import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.LogEvent;
 import dev.seedlog.env.event.RepairEvent;
 import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.env.event.ShareEvent;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.DamagedFiles;
@@ -88,6 +89,8 @@ public final class ClusterOracle {
             cluster.named(node).ifPresent(server -> replicas.onCompacted(server, compacted));
         } else if (event instanceof ReplicaEvent.Moved moved) {
             cluster.named(node).ifPresent(server -> replicas.onMoved(server, moved));
+        } else if (event instanceof ShareEvent.PartitionLoaded loaded) {
+            recorder.shares().loaded(loaded.partition());
         }
     }
 
@@ -118,6 +121,11 @@ public final class ClusterOracle {
 
     TierWatch tiers() {
         return replicas.tiers();
+    }
+
+    /** The number of records that share groups have moved to dead-letter topics. */
+    public int deadLetters() {
+        return replicas.shares().deadLetters();
     }
 
     /** The check of hot loops. */
@@ -209,6 +217,9 @@ public final class ClusterOracle {
         recovery.compareReplicas(members, new QuietReplicas(cluster, replicas, readEnds, recorder));
         if (obstacle == null) {
             replicas.checkMarkers();
+            if (!readEnds.isEmpty() && !recorder.isBeyondBudget()) {
+                replicas.shares().checkDeadLetters();
+            }
             store.check(recovery.recovering(members));
         }
     }

@@ -20,6 +20,8 @@ import dev.seedlog.wire.message.InitProducerIdResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 import dev.seedlog.wire.message.OffsetFetchResponse;
+import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
+import dev.seedlog.wire.message.ShareGroupHeartbeatResponse;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
 import dev.seedlog.wire.message.SyncGroupRequest;
@@ -41,7 +43,7 @@ record CoordinatorPromises(MetadataImage metadata, Consumer<Promise> found) {
 
     static final Set<Api> APIS = Set.of(Api.INIT_PRODUCER_ID, Api.ADD_PARTITIONS_TO_TXN, Api.ADD_OFFSETS_TO_TXN,
             Api.END_TXN, Api.WRITE_TXN_MARKERS, Api.OFFSET_COMMIT, Api.TXN_OFFSET_COMMIT, Api.OFFSET_FETCH,
-            Api.SYNC_GROUP, Api.CONSUMER_GROUP_HEARTBEAT, Api.STREAMS_GROUP_HEARTBEAT);
+            Api.SYNC_GROUP, Api.CONSUMER_GROUP_HEARTBEAT, Api.STREAMS_GROUP_HEARTBEAT, Api.SHARE_GROUP_HEARTBEAT);
 
     /** Reads a request of a node. */
     void inRequest(WireMessage request) {
@@ -91,6 +93,10 @@ record CoordinatorPromises(MetadataImage metadata, Consumer<Promise> found) {
                     Promise.memberEpoch(Subject.group(heartbeat.groupId()), member.memberId(), member.memberEpoch()));
         } else if (request instanceof StreamsGroupHeartbeatRequest heartbeat
                 && response instanceof StreamsGroupHeartbeatResponse member && member.memberEpoch() > 0) {
+            found.accept(
+                    Promise.memberEpoch(Subject.group(heartbeat.groupId()), member.memberId(), member.memberEpoch()));
+        } else if (request instanceof ShareGroupHeartbeatRequest heartbeat
+                && response instanceof ShareGroupHeartbeatResponse member && member.memberEpoch() > 0) {
             found.accept(
                     Promise.memberEpoch(Subject.group(heartbeat.groupId()), member.memberId(), member.memberEpoch()));
         } else if (request instanceof OffsetCommitRequest commit) {

@@ -3,6 +3,7 @@ package dev.seedlog.sim.oracle;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.simworld.Hits;
 import dev.seedlog.simworld.SimNode;
@@ -62,6 +63,8 @@ public final class EventRate {
                 work.clients(ClusterPlan.class).stream().mapToDouble(plan -> SECOND / plan.meanPauseNanos()).sum();
         double retries = work.clients(MemberPlan.class).stream()
                 .mapToDouble(plan -> SECOND / plan.client().minBackoffNanos()).sum();
+        retries += work.clients(WorkerPlan.class).stream()
+                .mapToDouble(plan -> SECOND / Math.min(plan.meanWorkNanos(), plan.client().minBackoffNanos())).sum();
         for (ProducerPlan producer : work.clients(ProducerPlan.class)) {
             retries += producer.settings().maxInFlight() * SECOND / producer.settings().retryBackoffNanos();
         }

@@ -29,6 +29,11 @@ import dev.seedlog.wire.coordinator.GroupMetadataKey;
 import dev.seedlog.wire.coordinator.GroupMetadataValue;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
 import dev.seedlog.wire.coordinator.OffsetCommitValue;
+import dev.seedlog.wire.coordinator.ShareGroupCurrentMemberAssignmentKey;
+import dev.seedlog.wire.coordinator.ShareGroupCurrentMemberAssignmentValue;
+import dev.seedlog.wire.coordinator.ShareGroupMemberMetadataKey;
+import dev.seedlog.wire.coordinator.ShareGroupMemberMetadataValue;
+import dev.seedlog.wire.coordinator.ShareGroupMetadataKey;
 import dev.seedlog.wire.coordinator.StreamsGroupCurrentMemberAssignmentKey;
 import dev.seedlog.wire.coordinator.StreamsGroupCurrentMemberAssignmentValue;
 import dev.seedlog.wire.coordinator.StreamsGroupMemberMetadataKey;
@@ -52,7 +57,7 @@ final class RecordEvents implements ReplicaWatch.Observer {
     private final TransactionRecordCodec transactions = new TransactionRecordCodec();
     /** The transactional ids by producer id. */
     private final Map<Long, String> transactionalIds = new HashMap<>();
-    /** The client ids of the members of consumer and streams groups, by member id. */
+    /** The client ids of the members with epochs, by member id. */
     private final Map<String, String> clientIds = new HashMap<>();
     private final Set<Event> memberEpochs = new HashSet<>();
     /** The groups with a tombstone in the current batch. A later record of the batch may give them another type. */
@@ -151,6 +156,8 @@ final class RecordEvents implements ReplicaWatch.Observer {
             trackDeletion(key.groupId(), record);
         } else if (record.key() instanceof StreamsGroupMetadataKey key) {
             trackDeletion(key.groupId(), record);
+        } else if (record.key() instanceof ShareGroupMetadataKey key) {
+            trackDeletion(key.groupId(), record);
         }
         return member(record);
     }
@@ -170,6 +177,12 @@ final class RecordEvents implements ReplicaWatch.Observer {
         } else if (record.key() instanceof StreamsGroupMemberMetadataKey key
                 && record.value() instanceof StreamsGroupMemberMetadataValue member) {
             clientIds.put(key.memberId(), member.clientId());
+        } else if (record.key() instanceof ShareGroupMemberMetadataKey key
+                && record.value() instanceof ShareGroupMemberMetadataValue member) {
+            clientIds.put(key.memberId(), member.clientId());
+        } else if (record.key() instanceof ShareGroupCurrentMemberAssignmentKey key
+                && record.value() instanceof ShareGroupCurrentMemberAssignmentValue current) {
+            return newEpoch(key.groupId(), key.memberId(), current.memberEpoch());
         } else if (record.key() instanceof ConsumerGroupCurrentMemberAssignmentKey key
                 && record.value() instanceof ConsumerGroupCurrentMemberAssignmentValue current) {
             return newEpoch(key.groupId(), key.memberId(), current.memberEpoch());

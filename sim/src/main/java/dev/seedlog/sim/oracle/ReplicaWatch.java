@@ -44,7 +44,7 @@ public final class ReplicaWatch implements LogObserver {
     /** Changes of a replica within this time are compared together. */
     public static final long BATCH_NANOS = 1_000_000;
     private static final Set<String> COORDINATOR_TOPICS =
-            Set.of(InternalTopics.CONSUMER_OFFSETS, InternalTopics.TRANSACTION_STATE);
+            Set.of(InternalTopics.CONSUMER_OFFSETS, InternalTopics.TRANSACTION_STATE, InternalTopics.SHARE_GROUP_STATE);
 
     private final SimWorld world;
     private final ServerCluster cluster;
@@ -55,6 +55,7 @@ public final class ReplicaWatch implements LogObserver {
     private final Map<Replica, Change> changes = new HashMap<>();
     private final RetentionHistory retentions;
     private final TierWatch tiers;
+    private final ShareWatch shares;
     private final Set<Leader> leaders = new HashSet<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
@@ -93,13 +94,18 @@ public final class ReplicaWatch implements LogObserver {
         recorder.observeReads(this::read);
         retentions = new RetentionHistory(cluster.metadata());
         tiers = new TierWatch(world, cluster, this, recorder);
-        observers.add(tiers);
+        shares = new ShareWatch(cluster, recorder);
+        observers.addAll(List.of(tiers, shares));
         cluster.metadata().whenNewer((before, after) -> ChangedPartition.forEach(before, after, this::findJoiners));
     }
 
     /** The watch of the records that replicas have left to the object store. */
     TierWatch tiers() {
         return tiers;
+    }
+
+    ShareWatch shares() {
+        return shares;
     }
 
     /** Adds an observer. */
@@ -128,10 +134,14 @@ public final class ReplicaWatch implements LogObserver {
         deletableTopics.add(topic);
     }
 
-    /** The offset below which DeleteRecords requests allow the removal of records. */
+    /** The offset below which DeleteRecords requests, or later snapshots, allow the removal of records. */
     long deletableBelow(Uuid topicId, TopicPartition partition) {
-        return deletableTopics.contains(partition.topic()) ? Long.MAX_VALUE
-                : recorder.deletedBefore(partition, topicId);
+        if (deletableTopics.contains(partition.topic())) {
+            return Long.MAX_VALUE;
+        } else if (partition.topic().equals(InternalTopics.SHARE_GROUP_STATE)) {
+            return recorder.isBeyondBudget() ? Long.MAX_VALUE : shares.firstNeededOffset(partition);
+        }
+        return recorder.deletedBefore(partition, topicId);
     }
 
     /** All retention settings that a broker has had for a topic. */

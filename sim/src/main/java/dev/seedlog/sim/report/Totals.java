@@ -78,6 +78,28 @@ public final class Totals {
         TASKS_ASSIGNED("active tasks assigned"),
         /** Standby tasks that threads have got. */
         STANDBYS_ASSIGNED("standby tasks assigned"),
+        /** Records that members of share groups (KIP-932) have acquired. */
+        SHARE_DELIVERIES("queue deliveries"),
+        /** Those with a delivery count above 1. */
+        SHARE_REDELIVERIES("queue redeliveries"),
+        /** Successful acknowledgements of the type ACCEPT. */
+        SHARE_ACCEPTS("records accepted"),
+        /** Those of the type RELEASE. */
+        SHARE_RELEASES("records released"),
+        /** Those of the type REJECT. */
+        SHARE_REJECTS("records rejected"),
+        /** Those of the type RENEW. */
+        SHARE_RENEWALS("locks renewed"),
+        /** Records that were not acknowledged in time. */
+        SHARE_LOCKS_EXPIRED("locks expired"),
+        /** Crashes of workers with records that they had not acknowledged. */
+        SHARE_CRASHES("workers crashed with locks"),
+        /** Reads of a share partition's state by its leader. */
+        SHARE_LOADS("share partitions loaded"),
+        /** Changes and deletions of start offsets. */
+        SHARE_RESETS("queues reset"),
+        /** Records in dead-letter topics. */
+        DEAD_LETTERS("dead letters"),
         /** Writes of topic configurations. */
         SETTINGS("settings written"),
         /** ListOffsets responses with a log start offset above 0. */

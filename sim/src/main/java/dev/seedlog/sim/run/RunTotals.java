@@ -2,6 +2,7 @@ package dev.seedlog.sim.run;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.ShareValue;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Totals.Count;
@@ -36,7 +37,19 @@ final class RunTotals {
         totals.add(Count.FENCED, counts.timesFenced());
         totals.add(Count.MOVED_STARTS, counts.movedStarts());
         addMembers(counts);
+        addWorkers(counts);
         addUsers(counts);
+    }
+
+    private void addWorkers(WorkCounts counts) {
+        totals.add(Count.SHARE_DELIVERIES, counts.deliveries());
+        totals.add(Count.SHARE_REDELIVERIES, counts.redeliveries());
+        totals.add(Count.SHARE_ACCEPTS, counts.acknowledged(ShareValue.AckType.ACCEPT));
+        totals.add(Count.SHARE_RELEASES, counts.acknowledged(ShareValue.AckType.RELEASE));
+        totals.add(Count.SHARE_REJECTS, counts.acknowledged(ShareValue.AckType.REJECT));
+        totals.add(Count.SHARE_RENEWALS, counts.acknowledged(ShareValue.AckType.RENEW));
+        totals.add(Count.SHARE_CRASHES, counts.times(MemberActivity.CRASHED_WITH_LOCKS));
+        totals.add(Count.SHARE_RESETS, counts.done(F.SHARE_RESET));
     }
 
     private void addMembers(WorkCounts counts) {

@@ -77,6 +77,7 @@ public final class SeedRun {
             sums.addOperators(workload.clusterWork());
             sums.addNodes(cluster.servers(), recorder.partitions());
             sums.addWorld(cluster.world());
+            result.totals().add(Totals.Count.DEAD_LETTERS, cluster.oracle().deadLetters());
             return result;
         } finally {
             workload.close();

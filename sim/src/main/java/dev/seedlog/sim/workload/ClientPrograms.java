@@ -19,8 +19,12 @@ import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
+import dev.seedlog.sim.workload.plan.QueuePlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.sim.workload.queue.QueueProgram;
+import dev.seedlog.sim.workload.queue.WorkerProgram;
 import dev.seedlog.sim.workload.txn.Derivations;
 import dev.seedlog.sim.workload.txn.ListProgram;
 import dev.seedlog.sim.workload.txn.PipelineProgram;
@@ -49,6 +53,7 @@ public final class ClientPrograms implements Clients {
     private final Derivations derivations = new Derivations();
     private final List<PipelineProgram> pipelines = new ArrayList<>();
     private final List<ListProgram> lists = new ArrayList<>();
+    private final List<QueueProgram> queues = new ArrayList<>();
 
     /**
      * Creates all clients of the workload's plan.
@@ -89,6 +94,12 @@ public final class ClientPrograms implements Clients {
         }
         for (TransactionPlan.ListClient each : plan.clients(TransactionPlan.ListClient.class)) {
             lists.add(added(each.client(), new ListProgram(workload, each)));
+        }
+        for (WorkerPlan each : plan.clients(WorkerPlan.class)) {
+            added(each.client(), new WorkerProgram(workload, each));
+        }
+        for (QueuePlan each : plan.clients(QueuePlan.class)) {
+            queues.add(added(each.client(), new QueueProgram(workload, each)));
         }
     }
 
@@ -149,6 +160,8 @@ public final class ClientPrograms implements Clients {
     public List<String> missing(Map<TopicPartition, Long> ends) {
         List<ReadingProgram> readers =
                 all.values().stream().filter(ReadingProgram.class::isInstance).map(ReadingProgram.class::cast).toList();
-        return new Convergence(readers, ends).missing();
+        List<String> missing = new ArrayList<>(new Convergence(readers, ends).missing());
+        queues.forEach(queue -> missing.addAll(queue.missing(ends)));
+        return missing;
     }
 }

@@ -6,6 +6,7 @@ import dev.seedlog.server.service.PlantedAccessBugs;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 
 /** Bugs that only one check finds, at least in some runs. */
 enum CheckBug {
@@ -212,7 +213,31 @@ enum CheckBug {
             Bug.in("log.producer.ProducerStates", "onHighWatermark/1", PlantedTransactionBugs.AllCommitted.class)),
     /** The offsets of aborted transactions are committed. */
     ABORTED_OFFSETS_COMMITTED("unprocessed", "client-kill",
-            Bug.in("group.machine.GroupMachine", "transactionEnded/2", PlantedTransactionBugs.AbortedToo.class));
+            Bug.in("group.machine.GroupMachine", "transactionEnded/2", PlantedTransactionBugs.AbortedToo.class)),
+    /** A load of a share partition keeps only its start offset. */
+    STORED_RANGES_DROPPED("share-redelivered", VerdictOfSeed.ALL,
+            Bug.in("server.share.SharePartition", "onLoaded/1", PlantedShareBugs.BatchesDropped.class)),
+    /** A lock expires after half of its duration. */
+    LOCK_HALVED("share-overlap", VerdictOfSeed.NONE,
+            Bug.in("share.DeliveryRules", "lockDeadlineNanos/1", PlantedShareBugs.HalfLock.class)),
+    /** A record is delivered once more than its limit. */
+    ONE_DELIVERY_MORE("share-delivery-count", VerdictOfSeed.NONE,
+            Bug.in("share.DeliveryRules", "deliveryLimit/0", PlantedShareBugs.OneMore.class)),
+    /** A record is archived one delivery before its limit. */
+    ONE_DELIVERY_LESS("share-lost", VerdictOfSeed.NONE,
+            Bug.in("share.DeliveryRules", "deliveryLimit/0", PlantedShareBugs.OneLess.class)),
+    /** A share group with read_committed gets aborted records. */
+    QUEUE_IGNORES_ISOLATION("share-uncommitted", VerdictOfSeed.NONE,
+            Bug.in("server.share.ShareSettings", "isCommittedOnly/0", PlantedClusterBugs.Never.class)),
+    /** A share fetch acquires more records than it asks for. */
+    ONE_RECORD_TOO_MANY("share-too-many-records", VerdictOfSeed.NONE,
+            Bug.in("share.Acquisition$Limit", "maxRecords/0", PlantedShareBugs.OneMore.class)),
+    /** A rejected record is archived without a dead letter. */
+    LETTER_NOT_WRITTEN("dead-letter-lost", VerdictOfSeed.NONE,
+            Bug.in("share.DeliveryRules", "failedState/0", PlantedShareBugs.Archived.class)),
+    /** A share coordinator deletes the snapshots of its states. */
+    SNAPSHOTS_PRUNED("deleted-too-early", VerdictOfSeed.NONE,
+            Bug.in("share.ShareMachine", "firstNeededOffset/1", PlantedShareBugs.NothingNeeded.class));
 
     private final String check;
     private final String faults;
@@ -224,14 +249,14 @@ enum CheckBug {
         this.bug = bug;
     }
 
-    /** Whether a seed's run can show it. Only some clusters have replicas, or ACLs and several controllers. */
+    /** Whether a seed's run can show it. Only some clusters have replicas, queues, or ACLs. */
     boolean mayShow(long seed) {
         Plan plan = SwarmDraw.draw(seed);
         return switch (this) {
             case UNKNOWN_EPOCH_SHARED, FETCHED_EPOCH_UNTOLD -> plan.topology().replicas() > 1;
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
-            default -> true;
+            default -> !bug.className().contains(".share.") || plan.workload().has(WorkerPlan.class);
         };
     }
 

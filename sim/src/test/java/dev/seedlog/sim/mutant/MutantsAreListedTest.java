@@ -7,6 +7,7 @@ import dev.seedlog.histories.group.GroupAnomaly;
 import dev.seedlog.histories.lists.ListAnomaly;
 import dev.seedlog.histories.partitionlog.Anomaly;
 import dev.seedlog.histories.register.RegisterChecker;
+import dev.seedlog.histories.share.ShareAnomaly;
 import dev.seedlog.histories.transaction.TransactionAnomaly;
 import dev.seedlog.sim.draw.FaultKind;
 import dev.seedlog.sim.oracle.ClusterOracle;
@@ -124,7 +125,7 @@ class MutantsAreListedTest {
         }
         SortedSet<String> reported = new TreeSet<>(List.of(RegisterChecker.NONLINEARIZABLE, ClusterOracle.NO_PROGRESS));
         for (Class<?> names : List.of(Anomaly.class, GroupAnomaly.class, TransactionAnomaly.class,
-                ListAnomaly.class)) {
+                ListAnomaly.class, ShareAnomaly.class)) {
             for (Field name : names.getFields()) {
                 reported.add((String) name.get(null));
             }

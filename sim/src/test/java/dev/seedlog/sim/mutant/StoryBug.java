@@ -1,6 +1,6 @@
 package dev.seedlog.sim.mutant;
 
-/** Bugs of consumer groups and of tiered storage, each with the scenario that fails if it is planted. */
+/** Bugs of groups and of tiered storage, each with the scenario that fails if it is planted. */
 enum StoryBug {
 
     /** A partition that returns to the member which was revoking it loses its owner (KAFKA-16147). */
@@ -31,6 +31,27 @@ enum StoryBug {
     /** A client returns records of partitions that it has lost (KAFKA-20321). */
     LOST_PARTITIONS_FETCHED(Bug.in("client.fetch.Fetcher", "unassign/1", PlantedBugs.Nothing.class),
             "sim.client.GroupConsumerTest", "aFencedMemberReturnsNoRecordsOfItsLostPartitions"),
+    /** A partition that is added to a known topic starts at its end (KAFKA-20742). */
+    ADDED_PARTITION_SKIPPED(Bug.in("group.share.ShareDraft", "initialize/1", PlantedShareBugs.AlwaysUnset.class),
+            "sim.share.KnownShareBugsTest", "aPartitionThatIsAddedStartsAtZero"),
+    /** A failed write makes accepted records available again (KAFKA-19476). */
+    ACCEPT_ROLLED_BACK(Bug.in("server.share.StateWriter", "onFailed/1", PlantedShareBugs.AlwaysFenced.class),
+            "sim.share.KnownShareBugsTest", "anAcceptedRecordStaysAcceptedThroughATimeoutALogStartAndAFailedWrite"),
+    /** A reload begins at the start of the batch that has the start offset (KAFKA-19954). */
+    START_ROUNDED_TO_BATCH(Bug.in("server.share.SharePartition", "onLoaded/1", PlantedShareBugs.StartRounded.class),
+            "sim.share.KnownShareBugsTest", "aStartOffsetInsideABatchSurvivesAReload"),
+    /** An acknowledgement sets a start offset below that of the log (KAFKA-19859). */
+    START_BELOW_THE_LOG(Bug.in("share.InFlightRecords", "archiveBelow/1", PlantedBugs.Nothing.class),
+            "sim.share.KnownShareBugsTest", "anAcknowledgementBelowTheLogStartLeavesTheStartOffsetAlone"),
+    /** A late write moves the start offset back (apache/kafka#23074). */
+    LATE_WRITE_WINS(Bug.in("share.ShareState", "plus/1", PlantedShareBugs.LastStartWins.class),
+            "sim.share.KnownShareBugsTest", "aLateWriteDoesNotMoveTheStartOffsetBack"),
+    /** A fetch keeps waiting although another request has freed records (KAFKA-20505). */
+    WAITING_FETCH_HANGS(Bug.in("server.share.SharePartition", "wakeIfReady/0", PlantedBugs.Nothing.class),
+            "sim.share.KnownShareBugsTest", "fetchesThatWakeEachOtherAllComplete"),
+    /** The delivery to a member that crashes is not stored, so a poison record loops (KAFKA-19972). */
+    CRASH_IS_NO_DELIVERY(Bug.in("share.StateBatch", "deliveryCount/0", PlantedBugs.Nothing.class),
+            "sim.share.KnownShareBugsTest", "aMemberThatCrashesUsesUpADelivery"),
     /** Retention counts records twice that are in both tiers (KAFKA-20732). */
     RECORDS_COUNTED_TWICE(
             Bug.in("log.LocalTier", "bytesFrom/1", PlantedTieringBugs.FromTheStart.class),

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * A member's connection to one broker, with a share session for all partitions. It sends each request once. Acquired
- * records are written as {@code 0-4}, with the delivery count as {@code 0-4#2}, and with the partition as {@code 3:0-4}.
+ * records are written as {@code 0-4}, with the delivery count as {@code 0-4#2}, and with the partition as
+ * {@code 3:0-4}.
  */
 final class Worker {
 

@@ -31,6 +31,7 @@ record SweepAudit(SweptCluster swept) {
             }
         }
         assertTrue(swept.hasGroupOffset(), "the group has its offset");
+        assertTrue(swept.hasStartOffset(), "the share group has its start offset");
     }
 
     /** Checks that a replica has each record that must exist, at its own offset. */

@@ -34,6 +34,7 @@ class SweepTest {
             FOLLOWER STOPPED .*metadata-0/0+[1-9].-.*checkpoint, empty file | metadata fetched again
             FOLLOWER STOPPED .*metadata-0/leader-epoch-checkpoint, .*line 3 | rebuilt
             FOLLOWER STOPPED .*metadata-0/quorum-state, .*line 1, word 3 | stops, and says what to do
+            LEADER STOPPED __share_group_state-0/0+.log, cut: at a border | no harm
             FOLLOWER STOPPED bootstrap.checkpoint, zeros | no harm
             LEADER RUNNING plain-0/0+32.log, bad sector | batches overwritten
             LEADER STOPPED plain-0/0+16.index, bad sector | rebuilt

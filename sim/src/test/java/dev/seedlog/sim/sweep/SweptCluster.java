@@ -6,6 +6,8 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.ShareGroupCalls;
+import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.raft.message.MetadataPartition;
 import dev.seedlog.sim.driver.AdminResult;
 import dev.seedlog.sim.driver.ClusterDriver;
@@ -23,7 +25,7 @@ import java.util.TreeMap;
 
 /**
  * Three nodes with every kind of file: a plain and a compacted topic, committed and aborted transactions, deleted
- * records, several leader epochs, group offsets and metadata snapshots. Each instance has the same bytes.
+ * records, several leader epochs, group offsets, share states and metadata snapshots. Each instance has the same bytes.
  */
 final class SweptCluster {
 
@@ -35,8 +37,10 @@ final class SweptCluster {
     private static final String BOTH = "broker,controller";
     private static final String OFFSETS = "__consumer_offsets";
     private static final String GROUP = "readers";
+    private static final String QUEUE = "workers";
     private static final List<String> WRITTEN = List.of(PLAIN, COMPACTED);
-    private static final List<String> ALL = List.of(PLAIN, COMPACTED, OFFSETS, SweepClient.TRANSACTIONS);
+    private static final List<String> ALL =
+            List.of(PLAIN, COMPACTED, OFFSETS, SweepClient.TRANSACTIONS, InternalTopics.SHARE_GROUP_STATE);
     private static final int ROUNDS = 4;
     private static final int BATCHES_IN_TRANSACTION = 3;
     private static final long DELETED_BELOW = 10;
@@ -71,6 +75,7 @@ final class SweptCluster {
                 .configs(Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01")));
         cluster.coordinatorOf(GROUP);
         client.findCoordinator();
+        setOffsets();
         elect(followers.get(0));
         client.initTransactions();
         for (int round = 0; round < ROUNDS; round++) {
@@ -89,7 +94,8 @@ final class SweptCluster {
     private static Map<String, String> settings() {
         Map<String, String> settings = new TreeMap<>(Map.of("min.insync.replicas", "2",
                 "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1",
-                "auto.leader.rebalance.enable", "false", "log.flush.interval.messages", "1",
+                "share.coordinator.state.topic.num.partitions", "1", "auto.leader.rebalance.enable", "false",
+                "log.flush.interval.messages", "1",
                 "metadata.log.max.record.bytes.between.snapshots", "2000",
                 "seedlog.scrub.pause.ms", String.valueOf(SCRUB_PAUSE.toMillis())));
         for (String interval : List.of("log.cleaner.backoff.ms", "log.retention.check.interval.ms",
@@ -100,7 +106,7 @@ final class SweptCluster {
         return settings;
     }
 
-    /** Commits one transaction and aborts one in both topics, and commits the offset of a group. */
+    /** Commits one transaction and aborts one in both topics, and sets the offsets of the groups. */
     void write() {
         for (boolean commits : List.of(true, false)) {
             client.beginTransaction(WRITTEN);
@@ -115,7 +121,19 @@ final class SweptCluster {
             }
             client.endTransaction(commits, WRITTEN);
         }
-        require(cluster.call(GroupCalls.commitOffset(GROUP, new TopicPartition(PLAIN, 0), ++groupOffset)));
+        setOffsets();
+    }
+
+    private void setOffsets() {
+        TopicPartition partition = new TopicPartition(PLAIN, 0);
+        require(cluster.call(GroupCalls.commitOffset(GROUP, partition, ++groupOffset)));
+        require(cluster.call(ShareGroupCalls.resetOffsets(QUEUE, Map.of(partition, groupOffset))));
+    }
+
+    /** Whether the share group has its last start offset. */
+    boolean hasStartOffset() {
+        return cluster.call(ShareGroupCalls.progress(QUEUE)).value().values().stream()
+                .anyMatch(progress -> progress.startOffset() == groupOffset);
     }
 
     /** Whether the group has its last offset. */

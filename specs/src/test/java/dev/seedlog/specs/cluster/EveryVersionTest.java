@@ -73,7 +73,8 @@ class EveryVersionTest {
                 .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .config("super.users", "User:" + ADMIN).config("delegation.token.secret.key", "key")
                 .config("group.initial.rebalance.delay.ms", "0").config("offsets.topic.num.partitions", "2")
-                .config("transaction.state.log.num.partitions", "2").shards(2)
+                .config("transaction.state.log.num.partitions", "2")
+                .config("share.coordinator.state.topic.num.partitions", "2").shards(2)
                 .loginAs(new SaslCredentials(SaslMechanism.PLAIN, ADMIN, "x", new SeededRandom(1)));
         for (String listener : List.of("plaintext", "controller")) {
             builder.config("listener.name." + listener + ".plain.sasl.jaas.config", "org.apache.kafka.common.security"
@@ -90,6 +91,7 @@ class EveryVersionTest {
             values.put(keyType, "keyType");
             send(broker(), Api.FIND_COORDINATOR, (short) 4, values);
         }
+        send(broker(), Api.ALTER_SHARE_GROUP_OFFSETS, (short) 0, values());
         cluster.runFor(Duration.ofSeconds(1));
     }
 
@@ -157,6 +159,8 @@ class EveryVersionTest {
             // The client has logged in already.
             case SASL_HANDSHAKE, SASL_AUTHENTICATE -> ErrorCode.ILLEGAL_SASL_STATE;
             case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE -> ErrorCode.UNSUPPORTED_VERSION;
+            // Each request has a connection of its own, and a session ends with its connection.
+            case SHARE_ACKNOWLEDGE -> ErrorCode.SHARE_SESSION_NOT_FOUND;
             case ELECT_LEADERS -> ErrorCode.ELECTION_NOT_NEEDED;
             // The only voter stays the leader.
             case BEGIN_QUORUM_EPOCH, END_QUORUM_EPOCH -> ErrorCode.FENCED_LEADER_EPOCH;

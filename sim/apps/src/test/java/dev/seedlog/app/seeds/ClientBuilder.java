@@ -4,6 +4,7 @@ import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.fetch.FetcherSettings;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.produce.ProducerSettings;
+import dev.seedlog.client.share.ShareSettings;
 import dev.seedlog.sim.workload.client.Workload;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -42,7 +44,7 @@ final class ClientBuilder {
                 .replaceAll(".*kafka-clients-|\\.jar$", "");
     }
 
-    /** Whether the library has the consumer protocol (KIP-848). Version 3 has only a preview. */
+    /** Whether the library has the consumer protocol (KIP-848) and share groups. Version 3 has only previews. */
     static boolean hasConsumerProtocol() {
         return !version().startsWith("3.");
     }
@@ -94,6 +96,17 @@ final class ClientBuilder {
         set("enable.auto.commit", false);
         set("auto.offset.reset", "none");
         return new KafkaConsumer<>(configs, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    KafkaShareConsumer<byte[], byte[]> shareConsumer(ShareSettings settings) {
+        set("group.id", settings.groupId());
+        set("request.timeout.ms", requestTimeoutMs + settings.maxWaitMs());
+        set("fetch.max.wait.ms", settings.maxWaitMs());
+        set("fetch.max.bytes", settings.maxBytes());
+        set("max.poll.records", settings.maxRecords());
+        set("share.acquire.mode", settings.isRecordLimit() ? "record_limit" : "batch_optimized");
+        set("share.acknowledgement.mode", "explicit");
+        return new KafkaShareConsumer<>(configs, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     private static long millis(long nanos) {

@@ -7,13 +7,12 @@ import dev.seedlog.simjvm.ProcessObserver;
 import dev.seedlog.simworld.SimWorld;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Records a client's uncaught exception as a violation, and the heartbeats of a group member. It prints the client's
+ * Records a client's uncaught exception as a violation, and what its connections show. It prints the client's
  * log if {@code -Dseedlog.client} matches.
  */
-record ClientObserver(String client, SimWorld world, Recorder recorder, @Nullable HeartbeatWatch heartbeats,
+record ClientObserver(String client, SimWorld world, Recorder recorder, ConnectionWatch watch,
         PrintStream out) implements ProcessObserver {
 
     private static final String LOGGED_CLIENT = System.getProperty("seedlog.client", "");
@@ -36,16 +35,12 @@ record ClientObserver(String client, SimWorld world, Recorder recorder, @Nullabl
 
     @Override
     public void onWrite(long connection, byte[] bytes) {
-        if (heartbeats != null) {
-            heartbeats.onBytes(connection, true, bytes);
-        }
+        watch.onBytes(connection, true, bytes);
     }
 
     @Override
     public boolean onReceive(long connection, byte[] bytes) {
-        if (heartbeats != null) {
-            heartbeats.onBytes(connection, false, bytes);
-        }
+        watch.onBytes(connection, false, bytes);
         return true;
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Records the joins and the lost heartbeats of a KafkaConsumer (KIP-848). Only its connections show them. */
-final class HeartbeatWatch {
+final class HeartbeatWatch implements ConnectionWatch {
 
     private final MemberRecorder member;
     private final WireTap tap;
@@ -28,7 +28,8 @@ final class HeartbeatWatch {
         });
     }
 
-    void onBytes(long connection, boolean isRequest, byte[] bytes) {
+    @Override
+    public void onBytes(long connection, boolean isRequest, byte[] bytes) {
         tap.onSent(connection, isRequest, "", "", bytes);
         tap.afterEvent();
     }

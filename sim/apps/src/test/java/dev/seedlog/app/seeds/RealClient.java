@@ -7,10 +7,10 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.sim.workload.Substitutes;
 import dev.seedlog.sim.workload.client.Workload;
-import dev.seedlog.sim.workload.group.MemberRecorder;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.plan.ClientKind;
 import dev.seedlog.simjvm.SimulatedJvm;
+import dev.seedlog.simworld.SimWorld;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 abstract class RealClient implements Substitutes.Program {
 
     /** The kinds of clients that have a subclass. */
-    static final Set<ClientKind> KINDS = EnumSet.range(ClientKind.PRODUCER, ClientKind.PIPELINE);
+    static final Set<ClientKind> KINDS = EnumSet.of(ClientKind.PRODUCER, ClientKind.CONSUMER, ClientKind.MEMBER,
+            ClientKind.WRITER, ClientKind.PIPELINE, ClientKind.WORKER);
 
     private static final long WAIT_FOR_TOPICS_MS = 300;
 
@@ -28,9 +29,9 @@ abstract class RealClient implements Substitutes.Program {
     final Recorder recorder;
     private final Launcher launcher;
 
-    /** Creates a process. {@code member} records its heartbeats, if it joins a group. */
+    /** Creates the process of a client. */
     interface Launcher {
-        NodeProgram launch(SimulatedJvm.Main main, @Nullable MemberRecorder member);
+        NodeProgram launch(SimulatedJvm.Main main, RealClient client);
     }
 
     RealClient(Launcher launcher, Workload workload) {
@@ -42,9 +43,9 @@ abstract class RealClient implements Substitutes.Program {
     /** The main method of the process. All topics exist. */
     abstract void run(RandomSource random) throws InterruptedException;
 
-    /** The recorder of its membership; null if it joins no group. */
-    @Nullable MemberRecorder member() {
-        return null;
+    /** Creates the watch of a new process. */
+    ConnectionWatch watch(SimWorld world) {
+        return (connection, isRequest, bytes) -> {};
     }
 
     @Override
@@ -54,7 +55,7 @@ abstract class RealClient implements Substitutes.Program {
                 Thread.sleep(WAIT_FOR_TOPICS_MS);
             }
             run(env.random().fork("client"));
-        }, member()).createShard(env, control);
+        }, this).createShard(env, control);
     }
 
     @Override

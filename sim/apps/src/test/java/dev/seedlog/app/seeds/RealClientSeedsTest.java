@@ -23,7 +23,9 @@ import dev.seedlog.sim.report.Verdict;
 import dev.seedlog.sim.run.RunOptions;
 import dev.seedlog.sim.run.SeedRange;
 import dev.seedlog.sim.workload.plan.ClientKind;
+import dev.seedlog.sim.workload.plan.QueuePlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -56,10 +58,11 @@ class RealClientSeedsTest {
     void aSeedWithEveryKindOfClientPassesAndRepeats(boolean isClassic) throws IOException {
         assumeTrue(isClassic || ClientBuilder.hasConsumerProtocol());
         Plan plan = Stream.iterate(1L, seed -> seed + 1).map(SwarmDraw::draw)
+                .filter(drawn -> drawn.workload().has(WorkerPlan.class) != isClassic)
                 .filter(drawn -> drawn.topology().isSole() && OptionalClient.of(drawn).isEmpty())
                 .filter(drawn -> drawn.faults().stream().noneMatch(RealClientSeedsTest::fencesTheBroker))
                 .map(RealClientSeedsTest::shortened)
-                .filter(drawn -> drawn.workload().clients().size() == RealClient.KINDS.size())
+                .filter(drawn -> drawn.workload().clients().size() == RealClient.KINDS.size() + (isClassic ? -1 : 1))
                 .filter(drawn -> hasOneProtocol(drawn, isClassic)).findFirst()
                 .orElseThrow();
 
@@ -126,11 +129,13 @@ class RealClientSeedsTest {
                         ? pipeline.with(GroupProtocol.COOPERATIVE_STICKY) : client));
     }
 
-    /** The first seconds of a plan, with one real client of each kind. */
+    /** The first seconds of a plan, with one real client of each kind, and the administrator of a queue. */
     private static Plan shortened(Plan plan) {
         Set<ClientKind> seen = EnumSet.noneOf(ClientKind.class);
         List<String> others = plan.workload()
-                .retainClients(each -> !RealClients.isReal(plan, each) || !seen.add(ClientKind.of(each))).clientIds();
+                .retainClients(each -> !RealClients.isReal(plan, each) && !(each instanceof QueuePlan)
+                        || !seen.add(ClientKind.of(each)))
+                .clientIds();
         return SimplerPlans.endingAt(SimplerPlans.withoutClients(plan, others), Nanos.ofSeconds(8));
     }
 

@@ -18,6 +18,7 @@ import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.txn.Derivations;
 import dev.seedlog.simjvm.SimulatedJvm;
 import dev.seedlog.simworld.SimWorld;
@@ -60,7 +61,7 @@ final class RealClients implements Substitutes {
      * <ul>
      * <li>the second one of a kind, so that both libraries share groups and transactional ids;
      * <li>one whose topic is deleted and created again, because Kafka's API does not show a record's topic id;
-     * <li>a member that may use the consumer protocol, if the library is too old for it;
+     * <li>a worker, or a member that may use the consumer protocol, if the library is too old for it;
      * <li>one whose clock jumps back, because Kafka's clients measure their timeouts with the wall clock.
      * </ul>
      */
@@ -70,7 +71,7 @@ final class RealClients implements Substitutes {
         boolean hasClockSetBack = plan.faults().stream().anyMatch(fault -> fault instanceof Fault.Scheduled jump
                 && jump.kind() == FaultKind.CLOCK_BACK && jump.target().equals(new Target.Client(client.id())));
         boolean hasProtocols = ClientBuilder.hasConsumerProtocol()
-                || protocolsOf(client).stream().allMatch(GroupProtocol::isClassic);
+                || !(client instanceof WorkerPlan) && protocolsOf(client).stream().allMatch(GroupProtocol::isClassic);
         return RealClient.KINDS.contains(ClientKind.of(client)) && !client.id().endsWith("-1") && !hasChurnedTopic
                 && !hasClockSetBack && hasProtocols;
     }
@@ -88,12 +89,13 @@ final class RealClients implements Substitutes {
         if (!isReal(plan, client)) {
             return null;
         }
-        RealClient.Launcher launcher = (main, member) -> jvm.program(main, new ClientObserver(client.id(), world,
-                workload.recorder(), member == null ? null : new HeartbeatWatch(world, member), System.out));
+        RealClient.Launcher launcher = (main, real) -> jvm.program(main, new ClientObserver(client.id(), world,
+                workload.recorder(), real.watch(world), System.out));
         return switch (ClientKind.of(client)) {
             case PRODUCER -> new RealProducer(launcher, workload, (ProducerPlan) client);
             case CONSUMER -> new RealConsumer(launcher, workload, (ConsumerPlan) client);
             case MEMBER -> new RealMember(launcher, workload, (MemberPlan) client);
+            case WORKER -> new RealWorker(launcher, workload, (WorkerPlan) client);
             case WRITER -> new RealWriter(launcher, workload, (TransactionPlan.Writer) client);
             default -> new RealPipeline(launcher, workload, (TransactionPlan.Pipeline) client, derivations);
         };

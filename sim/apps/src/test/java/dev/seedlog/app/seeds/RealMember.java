@@ -9,6 +9,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.group.MemberRecorder;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
+import dev.seedlog.simworld.SimWorld;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,8 @@ final class RealMember extends RealClient implements ReadingProgram {
     }
 
     @Override
-    MemberRecorder member() {
-        return member;
+    ConnectionWatch watch(SimWorld world) {
+        return new HeartbeatWatch(world, member);
     }
 
     @Override

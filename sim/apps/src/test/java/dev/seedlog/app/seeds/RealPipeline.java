@@ -11,6 +11,7 @@ import dev.seedlog.sim.workload.history.RecordBytes;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import dev.seedlog.sim.workload.txn.Derivations;
 import dev.seedlog.sim.workload.txn.TransactionRecorder;
+import dev.seedlog.simworld.SimWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,8 +49,8 @@ final class RealPipeline extends RealClient {
     }
 
     @Override
-    MemberRecorder member() {
-        return member;
+    ConnectionWatch watch(SimWorld world) {
+        return new HeartbeatWatch(world, member);
     }
 
     @Override

@@ -16,14 +16,15 @@ final class RealWork {
 
     private static final List<String> EXPECTED = List.of("producer send", "consumer poll", "member poll",
             "member commit", "member fetch-committed", "writer send", "pipeline send");
-    /** Only members of the consumer protocol record their joins. */
-    private static final List<String> JOINS = List.of("member group-join", "pipeline group-join");
+    /** The operations that need version 4 of the library. Only members of the consumer protocol record joins. */
+    private static final List<String> RECENT =
+            List.of("member group-join", "pipeline group-join", "worker share-fetch", "worker share-ack");
 
     private final Map<String, Integer> counts = new LinkedHashMap<>();
 
     RealWork() {
         EXPECTED.forEach(name -> counts.put(name, 0));
-        JOINS.forEach(name -> counts.put(name, 0));
+        RECENT.forEach(name -> counts.put(name, 0));
     }
 
     void add(Plan plan, List<Op> history) {
@@ -35,9 +36,9 @@ final class RealWork {
     }
 
     /** The operations that never succeeded. */
-    List<String> missing(boolean expectsJoins) {
+    List<String> missing(boolean expectsRecent) {
         return counts.keySet().stream().filter(name -> counts.get(name) == 0)
-                .filter(name -> expectsJoins || !JOINS.contains(name)).toList();
+                .filter(name -> expectsRecent || !RECENT.contains(name)).toList();
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.admin.AdminClient;
 import dev.seedlog.client.admin.AdminListener;
+import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
@@ -12,18 +14,24 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.event.Subject;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.workload.client.ClientShard;
+import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.history.RegisterOp;
 import dev.seedlog.sim.workload.history.Scope;
+import dev.seedlog.sim.workload.plan.QueuePlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.wire.ErrorCode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the topics of a workload, with retries. */
+/** Configures the share groups of a workload and creates its topics, with retries. */
 public final class SetupProgram implements NodeProgram {
 
     /** The name of this client's machine. */
@@ -60,9 +68,22 @@ public final class SetupProgram implements NodeProgram {
         @Override
         protected void begin() {
             admin = new AdminClient(env(), cluster(), TIMEOUT_NANOS);
-            for (TopicPlan topic : workload().plan().topics()) {
-                create(topic, RegisterOp.created(recorder(), topic));
+            configure(workload().plan().clients(QueuePlan.class));
+        }
+
+        /** The groups come first, so a broker that knows a topic has their settings. */
+        private void configure(List<QueuePlan> queues) {
+            if (queues.isEmpty()) {
+                workload().plan().topics().forEach(topic -> create(topic, RegisterOp.created(recorder(), topic)));
+                return;
             }
+            QueuePlan queue = queues.get(0);
+            Timer retry = env().timers().create("configure again", () -> configure(queues));
+            admin.call(ConfigCalls.alter(new ConfigResource(ConfigResource.GROUP, queue.groupId()),
+                    new TreeMap<>(queue.configs()), SimpleCall.ANY),
+                    new Expected<>(recorder(), "configuring " + queue.groupId(), Set.of(),
+                            done -> configure(queues.subList(1, queues.size())),
+                            (error, certain) -> retry.startIn(RETRY_NANOS)));
         }
 
         @Override

@@ -4,10 +4,13 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.plan.QueuePlan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,7 @@ public final class Workload {
     private final Codecs codecs;
     private final ClusterWork clusterWork = new ClusterWork();
     private final List<Supplier<@Nullable String>> awaited = new ArrayList<>();
+    private final Set<String> pausedGroups = new TreeSet<>();
     private boolean staleReads;
     private boolean hasKafkaBrokers;
     private boolean topicsCreated;
@@ -39,6 +43,7 @@ public final class Workload {
                 recorder.transactional(topic.name());
             }
         }
+        plan.clients(QueuePlan.class).forEach(recorder.shares()::configure);
     }
 
     /** Declares that a broker may return older metadata than the controller has acknowledged. */
@@ -118,6 +123,20 @@ public final class Workload {
     /** The open work of the awaited clients; null for each that has none. */
     public Stream<@Nullable String> unfinished() {
         return awaited.stream().map(Supplier::get);
+    }
+
+    /** Asks the workers of a share group to leave it, or lets them join again. */
+    public void setPaused(String groupId, boolean isPaused) {
+        if (isPaused) {
+            pausedGroups.add(groupId);
+        } else {
+            pausedGroups.remove(groupId);
+        }
+    }
+
+    /** Whether the workers of a share group must stay out of it. A pause ends with the workload. */
+    public boolean isPaused(String groupId) {
+        return !ending && pausedGroups.contains(groupId);
     }
 
     /** Whether clients may no longer start new operations or leave their groups. */

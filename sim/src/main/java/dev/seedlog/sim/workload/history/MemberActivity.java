@@ -1,6 +1,6 @@
 package dev.seedlog.sim.workload.history;
 
-/** The events of members of consumer and streams groups that a run counts. */
+/** The events of members of groups that a run counts. */
 public enum MemberActivity {
     /** A member joins. */
     JOINED,
@@ -27,5 +27,7 @@ public enum MemberActivity {
     /** A thread gets an active task. */
     TASK_ACQUIRED,
     /** A thread gets a standby task. */
-    STANDBY_ACQUIRED
+    STANDBY_ACQUIRED,
+    /** A member of a share group crashes while it holds locks. */
+    CRASHED_WITH_LOCKS
 }

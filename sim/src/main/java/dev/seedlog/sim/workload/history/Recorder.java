@@ -70,6 +70,7 @@ public final class Recorder {
     private OpSink entries = op -> {};
     private ReadObserver reads = (partition, topicId, record) -> {};
     private final TransactionalIds transactionalIds = new TransactionalIds();
+    private final ShareHistory shares = new ShareHistory(this);
     private LongSupplier timeouts;
     private int producers;
     private int replicas = 1;
@@ -148,6 +149,10 @@ public final class Recorder {
         return transactionalIds;
     }
 
+    public ShareHistory shares() {
+        return shares;
+    }
+
     /** Reports each record that a client reads to an observer. */
     public void observeReads(ReadObserver observer) {
         reads = observer;
@@ -158,7 +163,7 @@ public final class Recorder {
         entries = observer;
     }
 
-    ReadObserver reads() {
+    public ReadObserver reads() {
         return reads;
     }
 
@@ -192,6 +197,11 @@ public final class Recorder {
         cleanups.put(topic, cleanup);
     }
 
+    /** The cleanup policy of a topic of the workload. */
+    public KeyProfile.Cleanup cleanupOf(String topic) {
+        return requireNonNull(cleanups.get(topic));
+    }
+
     /** Marks a topic that only transactions write to. All its consumers use {@code read_committed}. */
     public void transactional(String topic) {
         transactional.add(topic);
@@ -216,7 +226,7 @@ public final class Recorder {
             present.put(partition, key);
         }
         history.nemesis(F.KEY_PROFILE, new KeyProfile(key, topicId.toString(), partition.toString(), replicas,
-                requireNonNull(cleanups.get(partition.topic())), false, transactional.contains(partition.topic()),
+                cleanupOf(partition.topic()), false, transactional.contains(partition.topic()),
                 transactional.contains(partition.topic())));
         return key;
     }

@@ -8,6 +8,7 @@ import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
+import dev.seedlog.histories.ShareValue;
 import dev.seedlog.sim.workload.acl.GuestOperation;
 import java.util.EnumMap;
 import java.util.Map;
@@ -28,6 +29,9 @@ public final class WorkCounts {
     private long passwords;
     private long logins;
     private long rejectedLogins;
+    private long deliveries;
+    private long redeliveries;
+    private final Map<ShareValue.AckType, Long> acknowledgements = new EnumMap<>(ShareValue.AckType.class);
     private final Map<String, Long> done = new TreeMap<>();
     private final Map<GuestOperation, Long> allowed = new EnumMap<>(GuestOperation.class);
     private final Map<GuestOperation, Long> denied = new EnumMap<>(GuestOperation.class);
@@ -51,6 +55,11 @@ public final class WorkCounts {
                 mops.steps().forEach(this::count);
             } else if (op.value() instanceof OpValue.Bounds bounds && op.f().equals(F.LIST_OFFSETS)) {
                 movedStarts += bounds.start() > 0 ? 1 : 0;
+            } else if (op.value() instanceof ShareValue.Deliveries fetched) {
+                deliveries += fetched.records().size();
+                redeliveries += fetched.records().stream().filter(record -> record.count() > 1).count();
+            } else if (op.value() instanceof ShareValue.Acks sent) {
+                sent.acks().forEach(ack -> acknowledgements.merge(ack.type(), 1L, Long::sum));
             }
         }
     }
@@ -167,6 +176,21 @@ public final class WorkCounts {
     /** The number of records that consumers have read. */
     public long polled() {
         return polled;
+    }
+
+    /** The number of records that members of share groups have acquired. */
+    public long deliveries() {
+        return deliveries;
+    }
+
+    /** The number of those deliveries that were not the first of their record. */
+    public long redeliveries() {
+        return redeliveries;
+    }
+
+    /** The number of records with a successful acknowledgement of this type. */
+    public long acknowledged(ShareValue.AckType type) {
+        return acknowledgements.getOrDefault(type, 0L);
     }
 
     /** The number of completed operations, including failed ones. */

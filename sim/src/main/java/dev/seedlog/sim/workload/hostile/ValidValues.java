@@ -29,6 +29,7 @@ public final class ValidValues implements RequestGenerator.Values {
     private static final byte TOPIC = 2;
     private static final Step JOIN = new Step(Api.JOIN_GROUP, 3);
     private static final Step SYNC = new Step(Api.SYNC_GROUP, 3);
+    private static final Step RESET = new Step(Api.ALTER_SHARE_GROUP_OFFSETS, 0);
     private static final Step INIT = new Step(Api.INIT_PRODUCER_ID, 4);
 
     private final Map<String, Object> values = new TreeMap<>();
@@ -49,6 +50,7 @@ public final class ValidValues implements RequestGenerator.Values {
         addRecords(topic, topicId, records);
         addGroups(name);
         addConsumerGroups(name, topic);
+        addShareGroups(name, topic);
         addStreamsGroups(name, topic);
         addAdministration(name, topic);
         addSecurity(name, user);
@@ -61,6 +63,12 @@ public final class ValidValues implements RequestGenerator.Values {
             case HEARTBEAT, DESCRIBE_GROUPS, LIST_GROUPS -> List.of(JOIN, SYNC);
             case CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE ->
                     List.of(new Step(Api.CONSUMER_GROUP_HEARTBEAT, 1));
+            case SHARE_GROUP_DESCRIBE -> List.of(new Step(Api.SHARE_GROUP_HEARTBEAT, 1));
+            case SHARE_FETCH, READ_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE_SUMMARY, DESCRIBE_SHARE_GROUP_OFFSETS,
+                    DELETE_SHARE_GROUP_OFFSETS ->
+                List.of(RESET);
+            case SHARE_ACKNOWLEDGE -> List.of(RESET, new Step(Api.SHARE_FETCH, 2));
+            case WRITE_SHARE_GROUP_STATE -> List.of(RESET, new Step(Api.READ_SHARE_GROUP_STATE, 0));
             case STREAMS_GROUP_DESCRIBE -> List.of(new Step(Api.STREAMS_GROUP_HEARTBEAT, 0));
             case OFFSET_FETCH, OFFSET_DELETE, DELETE_GROUPS -> List.of(new Step(Api.OFFSET_COMMIT, 8));
             case ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, WRITE_TXN_MARKERS -> List.of(INIT);
@@ -113,6 +121,18 @@ public final class ValidValues implements RequestGenerator.Values {
         put(topic + ".*", "subscribedTopicRegex");
         put("range", "serverAssignor");
         put(0, "ConsumerGroupHeartbeat.topicPartitions");
+    }
+
+    private void addShareGroups(String name, String topic) {
+        put(name, "ShareGroupHeartbeat.memberId", "ShareFetch.memberId", "ShareAcknowledge.memberId");
+        put(topic, "AlterShareGroupOffsets.topicName", "DescribeShareGroupOffsets.topicName",
+                "DeleteShareGroupOffsets.topicName");
+        put(List.of(0), "DescribeShareGroupOffsetsRequestTopic.partitions");
+        put(0, "ShareFetch.acknowledgementBatches");
+        put(1, "ShareAcknowledge.shareSessionEpoch", "maxRecords", "batchSize");
+        put(TIMEOUT_MS, "ShareFetch.maxWaitMs");
+        put(List.of((byte) 1), "acknowledgeTypes");
+        put(100, "stateEpoch");
     }
 
     private void addStreamsGroups(String name, String topic) {

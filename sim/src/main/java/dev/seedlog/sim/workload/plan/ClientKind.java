@@ -19,7 +19,11 @@ public enum ClientKind {
     /** Changes topics and groups. */
     ADMIN(AdminPlan.class),
     /** Changes replicas, voters and features. */
-    OPERATOR(ClusterPlan.class);
+    OPERATOR(ClusterPlan.class),
+    /** Processes records in a share group. */
+    WORKER(WorkerPlan.class),
+    /** Configures a share group, and follows or resets its progress. */
+    QUEUE(QueuePlan.class);
 
     private final Class<? extends ClientPlan> type;
 
@@ -33,6 +37,6 @@ public enum ClientKind {
     }
 
     boolean isKillable() {
-        return this != ADMIN && this != OPERATOR;
+        return this != ADMIN && this != OPERATOR && this != QUEUE;
     }
 }

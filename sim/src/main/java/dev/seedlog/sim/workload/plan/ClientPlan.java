@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The plan of one client of a workload. */
 public sealed interface ClientPlan
-        permits ProducerPlan, ConsumerPlan, MemberPlan, TransactionPlan, AdminPlan, ClusterPlan {
+        permits ProducerPlan, ConsumerPlan, MemberPlan, TransactionPlan, AdminPlan, ClusterPlan, WorkerPlan, QueuePlan {
 
     /** The settings of its connections. */
     ClientSettings client();

@@ -37,6 +37,11 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ClientPlan> clients) {
         return clients.stream().anyMatch(type::isInstance);
     }
 
+    /** Whether some of its clients are members of groups. */
+    public boolean hasGroups() {
+        return has(MemberPlan.class) || has(TransactionPlan.Pipeline.class) || has(WorkerPlan.class);
+    }
+
     /** The topics and the clients of both plans. */
     public WorkloadPlan plus(WorkloadPlan other) {
         return new WorkloadPlan(Stream.concat(topics.stream(), other.topics.stream()).toList(),

@@ -19,6 +19,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.plan.ConsumerPlan;
 import dev.seedlog.sim.workload.plan.MemberPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.FrameBuffers;
@@ -84,6 +85,7 @@ public final class QuotaProgram implements NodeProgram {
             plan.clients(ProducerPlan.class).forEach(each -> clientIds.add(each.client().clientId()));
             plan.clients(ConsumerPlan.class).forEach(each -> clientIds.add(each.client().clientId()));
             plan.clients(MemberPlan.class).forEach(each -> clientIds.add(each.client().clientId()));
+            plan.clients(WorkerPlan.class).forEach(each -> clientIds.add(each.client().clientId()));
         }
 
         @Override

@@ -1,0 +1,75 @@
+package dev.seedlog.app.seeds;
+
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.workload.client.Workload;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.plan.WorkerPlan;
+import dev.seedlog.sim.workload.queue.ShareRecorder;
+import dev.seedlog.sim.workload.queue.WorkerHabits;
+import dev.seedlog.simworld.SimWorld;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.KafkaException;
+
+/** A KafkaShareConsumer that acknowledges each record by itself, leaves, and joins again. */
+final class RealWorker extends RealClient {
+
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(300);
+
+    private final WorkerPlan plan;
+    private final ShareRecorder recording;
+
+    RealWorker(Launcher launcher, Workload workload, WorkerPlan plan) {
+        super(launcher, workload);
+        this.plan = plan;
+        this.recording = new ShareRecorder(recorder, plan.settings());
+    }
+
+    @Override
+    ConnectionWatch watch(SimWorld world) {
+        return new ShareRequestWatch(world, workload, plan, recording);
+    }
+
+    @Override
+    void run(RandomSource random) throws InterruptedException {
+        WorkerHabits habits = new WorkerHabits(workload, plan, random);
+        while (true) {
+            if (!workload.isPaused(plan.groupId())) {
+                live(habits, new Interval(random, plan.meanLifeNanos()));
+            }
+            TimeUnit.SECONDS.sleep(1);
+        }
+    }
+
+    private void live(WorkerHabits habits, Interval life) throws InterruptedException {
+        try (var consumer = new ClientBuilder(workload, plan.client()).shareConsumer(plan.settings())) {
+            consumer.subscribe(plan.topics());
+            while ((workload.ending() || !life.hasElapsed()) && !workload.isPaused(plan.groupId())) {
+                ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL_TIMEOUT);
+                if (!records.isEmpty()) {
+                    TimeUnit.NANOSECONDS.sleep(habits.nextRoundNanos());
+                }
+                for (ConsumerRecord<byte[], byte[]> record : records) {
+                    long value = record.value() == null ? 1 : RecordBytes.decode(record.value());
+                    consumer.acknowledge(record, AcknowledgeType.valueOf(habits.decide(value).name()));
+                }
+                if (habits.random().nextInt(2) == 0) {
+                    consumer.commitAsync();
+                }
+            }
+        } catch (KafkaException e) {
+            // The watch judges corrupt batches.
+            if (!(e + " " + e.getCause()).matches("(?is).*corrupt.*")) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public void died() {
+        recording.end();
+    }
+}

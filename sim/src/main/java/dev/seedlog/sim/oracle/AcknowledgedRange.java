@@ -1,0 +1,37 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.client.share.AcknowledgeType;
+import dev.seedlog.client.share.ShareRequest;
+import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.message.ShareAcknowledgeRequest;
+import dev.seedlog.wire.message.ShareFetchRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Offsets of one partition that a request of a share consumer acknowledges in the same way. */
+public record AcknowledgedRange(Uuid topicId, int partition, ShareRequest.Range range) {
+
+    /** The ranges of a ShareFetch or ShareAcknowledge request; none for another message. */
+    public static List<AcknowledgedRange> allIn(WireMessage request) {
+        List<AcknowledgedRange> all = new ArrayList<>();
+        if (request instanceof ShareFetchRequest fetch) {
+            fetch.topics().forEach(topic -> topic.partitions().forEach(each -> each.acknowledgementBatches().forEach(
+                    batch -> ranges(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()).forEach(
+                            range -> all.add(new AcknowledgedRange(topic.topicId(), each.partitionIndex(), range))))));
+        } else if (request instanceof ShareAcknowledgeRequest acknowledge) {
+            acknowledge.topics().forEach(topic -> topic.partitions().forEach(each -> each.acknowledgementBatches()
+                    .forEach(batch -> ranges(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()).forEach(
+                            range -> all.add(new AcknowledgedRange(topic.topicId(), each.partitionIndex(), range))))));
+        }
+        return all;
+    }
+
+    /** A batch has one type for all of its offsets, or one for each. */
+    private static Stream<ShareRequest.Range> ranges(long first, long last, List<Byte> types) {
+        return IntStream.range(0, types.size()).mapToObj(i -> new ShareRequest.Range(first + i,
+                types.size() == 1 ? last : first + i, AcknowledgeType.values()[types.get(i)]));
+    }
+}

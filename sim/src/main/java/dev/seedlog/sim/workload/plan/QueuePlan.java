@@ -1,0 +1,28 @@
+package dev.seedlog.sim.workload.plan;
+
+import dev.seedlog.client.ClientSettings;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The plan of the administrator of a share group. It reads the group's progress, and sometimes resets it.
+ *
+ * @param client its client settings
+ * @param configs the settings of the group, which exist before any topic
+ * @param resetPercent the share of its actions that stop the workers, to change or delete offsets or the whole group
+ */
+public record QueuePlan(ClientSettings client, String groupId, Map<String, String> configs, int resetPercent)
+        implements ClientPlan {
+
+    // The names of some settings.
+    public static final String OFFSET_RESET = "share.auto.offset.reset";
+    public static final String LOCK_DURATION_MS = "share.record.lock.duration.ms";
+    public static final String DELIVERY_LIMIT = "share.delivery.count.limit";
+    public static final String ISOLATION_LEVEL = "share.isolation.level";
+    public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
+    /** Copies the settings. */
+    public QueuePlan {
+        configs = new TreeMap<>(configs);
+    }
+}
