@@ -30,6 +30,10 @@
 #   txn-RECORDS-PRODUCERS        transactions of so many records, one after the other for each producer
 #   txn-transform                transactions that copy records and commit their offsets
 #   transactions                 seven of these
+#   queue-CONSUMERS-PARTITIONS[-GROUPS]
+#                                Kafka's share consumers work off a backlog
+#   queue-latency                single records from Kafka's producer to the acknowledgement of a share consumer
+#   queues                       five of these
 #   wide                         one node with 4,000 partitions: a light load, creation, deletion, growth, a kill
 #   ssl-engine                   the JDK's SSLEngine alone, as the floor of TLS
 set -euo pipefail

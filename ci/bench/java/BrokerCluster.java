@@ -17,6 +17,7 @@ import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -40,7 +41,9 @@ final class BrokerCluster extends Cluster {
     /** Each measurement creates and deletes a topic. These settings shorten the waits for both. */
     private static final List<String> SHORT_WAITS = List.of("log.segment.delete.delay.ms=50",
             "log.initial.task.delay.ms=50", "replica.fetch.backoff.ms=50", "group.initial.rebalance.delay.ms=0",
-            "offsets.topic.num.partitions=5", "transaction.state.log.num.partitions=5");
+            "offsets.topic.num.partitions=5", "transaction.state.log.num.partitions=5",
+            "share.coordinator.state.topic.num.partitions=5", "group.share.heartbeat.interval.ms=1000",
+            "group.share.min.heartbeat.interval.ms=1000");
 
     private final int[] tlsPorts = freePorts(nodes);
     private final List<List<String>> commands = new ArrayList<>();
@@ -91,7 +94,8 @@ final class BrokerCluster extends Cluster {
                         + (target.hasTls() ? ",SSL://127.0.0.1:" + tlsPorts[node] : ""),
                 "log.dirs=" + dataOf(node), "default.replication.factor=" + nodes, "min.insync.replicas=" + minIsr,
                 "offsets.topic.replication.factor=" + nodes, "transaction.state.log.replication.factor=" + nodes,
-                "transaction.state.log.min.isr=" + minIsr));
+                "transaction.state.log.min.isr=" + minIsr, "share.coordinator.state.topic.min.isr=" + minIsr,
+                "share.coordinator.state.topic.replication.factor=" + nodes));
         settings.addAll(LONG_TIMEOUTS);
         settings.addAll(SHORT_WAITS);
         settings.addAll(target.settings());
@@ -154,7 +158,7 @@ final class BrokerCluster extends Cluster {
         }
     }
 
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
+    static void await(String what, Callable<Boolean> condition) throws Exception {
         long deadlineNanos = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         while (!condition.call()) {
             if (System.nanoTime() > deadlineNanos) {
@@ -181,6 +185,16 @@ final class BrokerCluster extends Cluster {
         Map<String, Object> all = withConnection(settings);
         all.putAll(Map.of("enable.auto.commit", false, "auto.offset.reset", "earliest"));
         return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /** Kafka's share consumer, with its defaults except for these settings. */
+    KafkaShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> settings) throws Exception {
+        return new KafkaShareConsumer<>(withConnection(settings), new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+    }
+
+    Admin admin() {
+        return admin;
     }
 
     private Map<String, Object> withConnection(Map<String, Object> settings) throws Exception {

@@ -18,10 +18,14 @@ record Case(String name, String title, Predicate<Target> appliesTo, Load load) {
             "latency");
     static final List<String> TRANSACTIONS = List.of("txn-1-1", "txn-1-10", "txn-10-1", "txn-10-10", "txn-100-1",
             "txn-100-10", "txn-transform");
+    static final List<String> QUEUES =
+            List.of("queue-1-1", "queue-10-1", "queue-100-1", "queue-10-1000", "queue-latency");
 
     private static final Pattern OF_BATCHES =
             Pattern.compile("(prepared|sustained|produce|consume)-([1-9]\\d{0,4})(-large)?");
     private static final Pattern OF_TRANSACTIONS = Pattern.compile("txn-([1-9]\\d{0,4})-([1-9]\\d{0,2})");
+    private static final Pattern OF_QUEUES =
+            Pattern.compile("queue-([1-9]\\d{0,2})-([1-9]\\d{0,3})(?:-([1-9]\\d{0,2}))?");
     private static final Predicate<Target> BROKERS = target -> !target.isFloor();
     private static final Predicate<Target> PLAINTEXT = target -> !target.hasTls();
 
@@ -44,7 +48,14 @@ record Case(String name, String title, Predicate<Target> appliesTo, Load load) {
             return new Case(name, "commits; records in each: " + records + ", producers: " + producers, BROKERS,
                     (measurement, topic) -> Transactions.commit(measurement, topic, records, producers));
         }
+        Matcher queue = OF_QUEUES.matcher(name);
+        if (queue.matches()) {
+            return ofQueue(name, Integer.parseInt(queue.group(1)), Integer.parseInt(queue.group(2)),
+                    queue.group(3) == null ? 1 : Integer.parseInt(queue.group(3)));
+        }
         return switch (name) {
+            case "queue-latency" -> new Case(name, "single records from producer to acknowledgement", BROKERS,
+                    (measurement, topic) -> Queues.endToEnd(measurement));
             case "latency" -> new Case(name, "single records from producer to consumer", BROKERS,
                     ClientLoads::endToEnd);
             case "txn-transform" -> new Case(name, "transactions that copy records", BROKERS, Transactions::transform);
@@ -52,6 +63,12 @@ record Case(String name, String title, Predicate<Target> appliesTo, Load load) {
                     (measurement, topic) -> TlsEngine.measure(measurement));
             default -> throw new IllegalArgumentException("there is no case '" + name + "'");
         };
+    }
+
+    private static Case ofQueue(String name, int consumers, int partitions, int groups) {
+        return new Case(name, "share consumers: " + consumers + ", partitions: " + partitions
+                + (groups == 1 ? "" : ", groups: " + groups), BROKERS,
+                (measurement, topic) -> Queues.drain(measurement, consumers, partitions, groups));
     }
 
     private static Case ofBatches(String name, String kind, Batches batches, boolean compressed) {

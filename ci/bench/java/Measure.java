@@ -14,6 +14,7 @@ enum Measure {
     P99("p99 latency", "ms"),
     P999("p99.9 latency", "ms"),
     CPU_PER_OPERATION("CPU time of all nodes for each", "ms"),
+    CPU_PER_RECORD("CPU time of all nodes for each record", "µs"),
     TRANSACTIONS("transactions", "1/s"),
     RECORDS("records", "1/s"),
     DECRYPTION("time to decrypt", "s/GB"),

@@ -51,6 +51,7 @@ final class Options {
                 case "wide" -> wide = true;
                 case "all" -> add(Case.ALL);
                 case "transactions" -> add(Case.TRANSACTIONS);
+                case "queues" -> add(Case.QUEUES);
                 default -> add(List.of(argument));
             }
         }
