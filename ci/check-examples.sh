@@ -40,6 +40,7 @@ check_faulty() {
     expect_failure listener.ReceiptListenerTest 'no output in receipts' 'asks to commit .*\[payment-[0-9]+ at'
     expect_failure streams.ViewCounterTest 'but was: ([6-9]|[0-9]{2})L' 'polled views-.*\[page-. at'
     expect_failure outbox.CheckoutTest 'no output in orders' 'SQL insert into orders .*cart-'
+    expect_failure queue.LabelWorkerTest 'labels that were not printed' 'asks to release .*\[label-[0-9]+ at'
     expect_failure shipping.ShippingTest 'Found duplicate'
 }
 

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -20,6 +21,15 @@ public final class Clients {
                 "isolation.level", "read_committed", "session.timeout.ms", 6_000, "heartbeat.interval.ms", 2_000));
         config.putAll(settings);
         var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        consumer.subscribe(List.of(topic));
+        return consumer;
+    }
+
+    /** A member of a share group that has subscribed to a topic. It must acknowledge each record. */
+    public static KafkaShareConsumer<String, String> shareConsumer(String servers, String group, String topic) {
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", servers, "group.id", group, "share.acknowledgement.mode", "explicit");
+        var consumer = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of(topic));
         return consumer;
     }

@@ -25,7 +25,7 @@ public interface ProcessObserver {
     default void onAssertion(AssertionError created) {
     }
 
-    /** A KafkaConsumer returns these ConsumerRecords. */
+    /** A KafkaConsumer or KafkaShareConsumer returns these ConsumerRecords. */
     default void onPoll(Object records) {
     }
 

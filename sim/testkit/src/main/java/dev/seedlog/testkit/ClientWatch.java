@@ -4,8 +4,10 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.client.share.AcknowledgeType;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.RecordBatch;
+import dev.seedlog.sim.oracle.AcknowledgedRange;
 import dev.seedlog.sim.oracle.WireTap;
 import dev.seedlog.simjvm.Frames;
 import dev.seedlog.simjvm.ProcessObserver;
@@ -21,6 +23,7 @@ import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
+import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -30,6 +33,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -42,7 +46,8 @@ final class ClientWatch implements ProcessObserver {
 
     private static final Level MIN_LEVEL = Boolean.getBoolean("seedlog.debug") ? Level.DEBUG : Level.INFO;
     private static final Set<Api> APIS = EnumSet.of(Api.PRODUCE, Api.OFFSET_COMMIT, Api.END_TXN, Api.JOIN_GROUP,
-            Api.CONSUMER_GROUP_HEARTBEAT, Api.STREAMS_GROUP_HEARTBEAT);
+            Api.CONSUMER_GROUP_HEARTBEAT, Api.STREAMS_GROUP_HEARTBEAT, Api.SHARE_GROUP_HEARTBEAT, Api.SHARE_FETCH,
+            Api.SHARE_ACKNOWLEDGE);
 
     private final SimulatedRun run;
     private final Supervisor process;
@@ -172,6 +177,8 @@ final class ClientWatch implements ProcessObserver {
             onHeartbeat("consumer", heartbeat.groupId(), heartbeat.memberId());
         } else if (request instanceof StreamsGroupHeartbeatRequest heartbeat) {
             onHeartbeat("streams", heartbeat.groupId(), heartbeat.memberId());
+        } else if (request instanceof ShareGroupHeartbeatRequest heartbeat) {
+            onHeartbeat("share", heartbeat.groupId(), heartbeat.memberId());
         } else if (request instanceof OffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions().forEach(partition -> onCommit(commit.groupId(),
                     new TopicPartition(topicName(topic.name(), topic.topicId()), partition.partitionIndex()),
@@ -179,6 +186,7 @@ final class ClientWatch implements ProcessObserver {
         } else if (request instanceof EndTxnRequest end) {
             process.note(Kind.STEP, "asks to " + (end.committed() ? "commit" : "abort") + " its transaction", null);
         }
+        AcknowledgedRange.allIn(request).forEach(this::onAcknowledging);
         if (request instanceof ProduceRequest || isCommit(request)) {
             process.onMoment(isCommit(request) ? Moment.BEFORE_COMMIT : Moment.BEFORE_SEND);
         }
@@ -191,7 +199,17 @@ final class ClientWatch implements ProcessObserver {
     }
 
     private static boolean isCommit(WireMessage request) {
-        return request instanceof OffsetCommitRequest || request instanceof EndTxnRequest end && end.committed();
+        return request instanceof OffsetCommitRequest || request instanceof EndTxnRequest end && end.committed()
+                || !AcknowledgedRange.allIn(request).isEmpty();
+    }
+
+    private void onAcknowledging(AcknowledgedRange sent) {
+        if (sent.range().type() != AcknowledgeType.GAP) {
+            RecordRange records = new RecordRange(new TopicPartition(topicName("", sent.topicId()), sent.partition()),
+                    sent.range().firstOffset(), sent.range().lastOffset());
+            process.note(Kind.STEP, "asks to " + sent.range().type().name().toLowerCase(Locale.ROOT) + " " + records,
+                    records);
+        }
     }
 
     private void onCommit(String group, TopicPartition partition, long offset) {

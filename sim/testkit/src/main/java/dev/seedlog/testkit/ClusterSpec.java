@@ -70,10 +70,12 @@ record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String,
                 .config("min.insync.replicas", String.valueOf(topology.defaultMinInSyncReplicas()))
                 .config("offsets.topic.num.partitions", String.valueOf(brokers))
                 .config("transaction.state.log.num.partitions", String.valueOf(brokers))
+                .config("share.coordinator.state.topic.num.partitions", String.valueOf(brokers))
+                .config("group.share.min.record.lock.duration.ms", "1000")
                 .config("group.initial.rebalance.delay.ms", "0")
                 .config("group.min.session.timeout.ms", "100")
                 .config("group.streams.initial.rebalance.delay.ms", "0");
-        for (String type : List.of("consumer", "streams")) {
+        for (String type : List.of("consumer", "share", "streams")) {
             builder.config("group." + type + ".min.session.timeout.ms", "100")
                     .config("group." + type + ".min.heartbeat.interval.ms", "10");
         }

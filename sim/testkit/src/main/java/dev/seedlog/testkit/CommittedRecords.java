@@ -7,11 +7,14 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.group.GroupRecord;
 import dev.seedlog.group.machine.GroupRecordCodec;
+import dev.seedlog.machine.RecordCodec;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.HeaderCursor;
 import dev.seedlog.record.RecordReader;
+import dev.seedlog.share.ShareRecord;
+import dev.seedlog.share.ShareRecordCodec;
 import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.oracle.ReplicaWatch;
 import dev.seedlog.wire.coordinator.OffsetCommitKey;
@@ -128,8 +131,11 @@ final class CommittedRecords implements ReplicaWatch.Observer {
     }
 
     private List<GroupRecord> ofGroups() {
-        GroupRecordCodec codec = new GroupRecordCodec();
-        return of(InternalTopics.CONSUMER_OFFSETS).stream().flatMap(stored -> Stream.ofNullable(codec
+        return decode(InternalTopics.CONSUMER_OFFSETS, new GroupRecordCodec());
+    }
+
+    private <R> List<R> decode(String topic, RecordCodec<R> codec) {
+        return of(topic).stream().flatMap(stored -> Stream.ofNullable(codec
                 .read(BufferSlice.of(stored.key()), stored.value() == null ? null : BufferSlice.of(stored.value()))))
                 .toList();
     }
@@ -138,7 +144,7 @@ final class CommittedRecords implements ReplicaWatch.Observer {
         return new Assignments(metadata.get().topics(), ofGroups());
     }
 
-    /** The committed offsets of all groups, by group id. */
+    /** The committed offsets of all groups, and the start offsets of share groups, by group id. */
     Map<String, Map<TopicPartition, Long>> offsets() {
         Map<String, Map<TopicPartition, Long>> groups = new TreeMap<>();
         for (GroupRecord record : ofGroups()) {
@@ -148,7 +154,19 @@ final class CommittedRecords implements ReplicaWatch.Observer {
                         record.value() instanceof OffsetCommitValue value ? value.offset() : 0L);
             }
         }
+        for (ShareRecord record : decode(InternalTopics.SHARE_GROUP_STATE, new ShareRecordCodec())) {
+            TopicImage topic = metadata.get().topics().topic(record.key().id().topicId());
+            if (topic != null) {
+                groups.computeIfAbsent(record.key().groupId(), unseen -> new HashMap<>())
+                        .put(new TopicPartition(topic.name(), record.key().id().partitionId()), startOffset(record));
+            }
+        }
         return groups;
+    }
+
+    private static long startOffset(ShareRecord record) {
+        return record instanceof ShareRecord.Snapshot snapshot ? snapshot.state().startOffset()
+                : record instanceof ShareRecord.Update update ? update.change().startOffset() : 0;
     }
 
     /** The records of a topic that a group has not committed, as a range for each partition. */

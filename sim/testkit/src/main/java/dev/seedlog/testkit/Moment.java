@@ -5,13 +5,13 @@ package dev.seedlog.testkit;
  * it may write to a fake database. But no request that it makes from this point on leaves before the fault.
  */
 public enum Moment {
-    /** {@code KafkaConsumer.poll} returns records. */
+    /** The {@code poll} of a consumer or share consumer returns records. */
     AFTER_POLL("after its next poll"),
     /** A producer is about to send a batch to its broker. */
     BEFORE_SEND("before its next send"),
     /** The response to a batch arrives. A crash comes before the process sees it. */
     AFTER_SEND("after its next send"),
-    /** A request to commit offsets or a transaction is about to be sent. */
+    /** A request to commit offsets, acknowledgements or a transaction is about to be sent. */
     BEFORE_COMMIT("before its next commit"),
     /** The response to such a request arrives. A crash comes before the process sees it. */
     AFTER_COMMIT("after its next commit"),

@@ -220,7 +220,7 @@ final class SimulatedRun implements DriverAccess {
         return faultsEndNanos >= nanos || !cluster.nodes().stream().allMatch(SimulatedNode::isServing);
     }
 
-    /** The session timeout in a group of the type "consumer" or "streams": its own, or else that of the brokers. */
+    /** The session timeout in a consumer, share or streams group: its own, or else that of the brokers. */
     int sessionTimeoutMs(String type, String groupId) {
         GroupConfigKey key = GroupConfigKey.of(type + ".session.timeout.ms");
         String own = cluster.metadata().configs().value(new ConfigResource(ConfigResource.GROUP, groupId),

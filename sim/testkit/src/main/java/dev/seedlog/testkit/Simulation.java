@@ -160,7 +160,7 @@ public final class Simulation extends DrivenCluster {
 
     /**
      * Waits until all feeds have ended, and a group has committed every record of a topic. No record is delivered to
-     * the group again after that.
+     * the group again after that. For a share group, each record is accepted, rejected or at its delivery limit.
      *
      * @throws AssertionError after ten minutes of virtual time
      */

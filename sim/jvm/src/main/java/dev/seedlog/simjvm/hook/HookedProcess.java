@@ -72,7 +72,7 @@ public interface HookedProcess {
     /** The process unparks a thread that is not simulated. */
     void onOutsiderWoken(Thread outsider);
 
-    /** A KafkaConsumer returns these ConsumerRecords. */
+    /** A KafkaConsumer or KafkaShareConsumer returns these ConsumerRecords. */
     void onPoll(Object records);
 
     /** Returns a JDBC connection or its replacement. The bootstrap class loader lacks the types of JDBC. */

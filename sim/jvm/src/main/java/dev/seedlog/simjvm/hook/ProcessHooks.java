@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The things that a JVM has once, and each simulated process for itself: its end and its pools. */
 public final class ProcessHooks {
 
+    private static final String POLL = ".poll(Ljava/time/Duration;)Lorg/apache/kafka/clients/consumer/ConsumerRecords;";
     private static final String CONCURRENT = "java/util/concurrent/";
 
     private ProcessHooks() {
@@ -126,8 +127,8 @@ public final class ProcessHooks {
         }
     }
 
-    @Hook(at = At.RESULT, of = "org/apache/kafka/clients/consumer/KafkaConsumer.poll"
-            + "(Ljava/time/Duration;)Lorg/apache/kafka/clients/consumer/ConsumerRecords;")
+    @Hook(at = At.RESULT, of = {"org/apache/kafka/clients/consumer/KafkaConsumer" + POLL,
+        "org/apache/kafka/clients/consumer/KafkaShareConsumer" + POLL})
     public static Object onPoll(Object records) {
         if (Baton.isScheduled()) {
             process().onPoll(records);

@@ -1,0 +1,27 @@
+package example.queue;
+
+import example.Clients;
+import java.io.IOException;
+import java.time.Duration;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+
+/** Prints the labels in a queue. Any number of workers can share a partition. */
+class LabelWorker {
+
+    static void run(String servers, Printer printer) throws InterruptedException {
+        try (var consumer = Clients.shareConsumer(servers, "workers", "labels")) {
+            while (true) {
+                for (var label : consumer.poll(Duration.ofSeconds(1))) {
+                    try {
+                        printer.print(label.value());
+                        consumer.acknowledge(label, AcknowledgeType.ACCEPT);
+                    } catch (IOException e) {
+                        // The fix: the outage is not the record's fault, so the worker keeps it and tries again.
+                        consumer.acknowledge(label, AcknowledgeType.RENEW);
+                        Thread.sleep(100);
+                    }
+                }
+            }
+        }
+    }
+}
