@@ -5,9 +5,10 @@
 # or reordered. Its group commits half-way, and continues at this position after another kill. At last it copies records
 # exactly once, in transactions, through a kill.
 #
-#   ci/clients.sh                 all clients except those of ci/failover.sh, --groups and ON_REQUEST below
+#   ci/clients.sh                 all clients except those of ci/failover.sh, --groups, --share and ON_REQUEST below
 #   ci/clients.sh --groups        consumer groups (KIP-848) and streams groups (KIP-1071), through kills of members
 #                                 and coordinators; librdkafka comes from conda-forge, so this needs micromamba
+#   ci/clients.sh --share         share groups (KIP-932) with Java, librdkafka and Kafka's tools, on small nodes
 #   ci/clients.sh kcat kafkajs    only these clients; each can have one of the suffixes below
 #   SIZE_MB=300                   shortens size-on-3-nodes, the check at size, which writes 3 GB by default
 #   SEEDLOG_CI_TARGET=kafka       uses Apache Kafka: a client that fails there, too, shows no bug of Seedlog
@@ -39,6 +40,7 @@ ON_CLUSTER=(kafka-clients-4-on-3-nodes kcat-on-3-nodes librdkafka-2-on-3-nodes-a
 # These test consumer groups (KIP-848) and streams groups (KIP-1071).
 OF_GROUPS=(consumer-group-on-3-nodes consumer-group-librdkafka-on-3-nodes consumer-group-pipeline-on-3-nodes
     consumer-group-migration-on-3-nodes streams-group-on-3-nodes kafka-group-tools)
+OF_SHARE_GROUPS=(share-group-on-3-nodes share-group-librdkafka-on-3-nodes kafka-share-tools-on-3-nodes)
 # These run only by name, because they download or write a lot.
 ON_REQUEST=(debezium-on-3-nodes flink-on-3-nodes tiering-on-3-nodes size-on-3-nodes)
 CLIENT_SECONDS=${CLIENT_SECONDS:-600}
@@ -190,6 +192,37 @@ run_consumer-group-librdkafka() {
     run_groups kills "$prefix/bin/python" ci/clients/groups/member.py
 }
 
+# Each node has four shards and a small heap. The limits allow a scenario to shorten the timeouts of its group.
+before_share-group() {
+    export KAFKA_HEAP_OPTS=-Xmx256m
+    CLUSTER_SETTINGS=(seedlog.shards=4 group.share.min.{heartbeat.interval.ms=500,session.timeout.ms=10000})
+}
+
+expect_no_logged_error() { if grep -m 5 ' ERROR ' "$node"/node-*/err; then fail "nodes have logged errors"; fi; }
+
+run_share-group() {
+    run_class kafka-clients-4 share ShareScenario "$@"
+    expect_no_logged_error
+}
+
+before_share-group-librdkafka() { before_share-group; }
+
+# The member is in C, because neither Debian nor conda-forge has a Python binding with a share consumer.
+run_share-group-librdkafka() {
+    local librdkafka
+    need_librdkafka
+    gcc -Wall -Werror -o "$work/member" ci/clients/share/member.c "-I$librdkafka" "$librdkafka/librdkafka.so.1" \
+        "-Wl,-rpath,$librdkafka"
+    run_share-group "$work/member"
+}
+
+before_kafka-share-tools() { before_share-group; }
+
+run_kafka-share-tools() {
+    run_tools groups.sh share
+    expect_no_logged_error
+}
+
 run_spring-kafka() { run_class spring-kafka spring-kafka SpringClient; }
 
 run_kcat() {
@@ -202,11 +235,18 @@ run_confluent-kafka() {
     /usr/bin/python3 ci/clients/confluent-kafka/scenario.py "$bootstrap" "$node"
 }
 
-# Runs Debian's Python binding with a current librdkafka. Its source comes from the npm package of the Node.js binding,
-# because that package would download its library from elsewhere.
+# Runs Debian's Python binding with a current librdkafka.
 run_librdkafka-2() {
+    local librdkafka
+    need_librdkafka
+    LD_LIBRARY_PATH=$librdkafka run_confluent-kafka
+}
+
+# Builds a current librdkafka, and sets `librdkafka` to the folder of its library and headers. The source comes from the
+# npm package of the Node.js binding, because that package would download its library from elsewhere.
+need_librdkafka() {
     local package
-    for package in python3-confluent-kafka gcc make libzstd-dev zlib1g-dev npm; do
+    for package in gcc make libzstd-dev zlib1g-dev npm; do
         [[ $package == npm ]] && command -v npm >/dev/null || need_package "$package"
     done
     local source=$target/librdkafka-$LIBRDKAFKA_PACKAGE
@@ -216,7 +256,7 @@ run_librdkafka-2() {
         build_librdkafka "$source" >"$work/make.log" 2>&1 || { tail -n 50 "$work/make.log" >&2; fail "librdkafka"; }
         touch "$source/complete"
     fi
-    LD_LIBRARY_PATH=$PWD/$source/src /usr/bin/python3 ci/clients/confluent-kafka/scenario.py "$bootstrap" "$node"
+    librdkafka=$PWD/$source/src
 }
 
 # Without optimization, the build takes a third of the time.
@@ -246,8 +286,8 @@ run_kafkajs() {
     NODE_PATH=$PWD/$modules/node_modules "$(command -v node)" ci/clients/kafkajs/scenario.js "$bootstrap" "$node"
 }
 
-# run_tools SCRIPT: runs a script of ci/clients/kafka-tools. A tool starts in half the time if its JVM finds the classes in
-# an archive, which the first call creates.
+# run_tools SCRIPT [ARGUMENT]: runs a script of ci/clients/kafka-tools. A tool starts in half the time if its JVM finds
+# the classes in an archive, which the first call creates.
 run_tools() {
     local class_path archive=${node%/*}/kafka-tools.jsa
     class_path_of kafka-tools
@@ -258,7 +298,7 @@ run_tools() {
             || { tail -n 20 "$node/archive" >&2; fail "kafka-topics"; }
     fi
     TOOLS_JAVA="$java ${short_lived[*]} -XX:SharedArchiveFile=$archive" TOOLS_CLASSPATH=$class_path \
-        "ci/clients/kafka-tools/$1" "$bootstrap" "$node"
+        "ci/clients/kafka-tools/$1" "$bootstrap" "$node" "${@:2}"
 }
 
 run_kafka-tools() { run_tools scenario.sh; }
@@ -329,7 +369,7 @@ run_size() {
     compile kafka-clients-4 size
     "$java" -XX:+UseSerialGC -Xmx1500m -Dorg.slf4j.simpleLogger.{defaultLogLevel=warn,showDateTime=true} \
         "-Dorg.slf4j.simpleLogger.logFile=$node/client" -cp "$class_path" SizeClient "$bootstrap" "$node" "${SIZE_MB:-3072}"
-    if grep -m 5 ' ERROR ' "$node"/node-*/err; then fail "nodes have logged errors"; fi
+    expect_no_logged_error
 }
 
 run_kafka-verifiable() { run_tools verifiable.sh; }
@@ -411,9 +451,11 @@ main() {
     ((${#clients[@]} > 0)) || clients=("${ALL[@]}")
     [[ ${clients[0]} != --on-cluster ]] || clients=("${ON_CLUSTER[@]}")
     [[ ${clients[0]} != --groups ]] || clients=("${OF_GROUPS[@]}")
+    [[ ${clients[0]} != --share ]] || clients=("${OF_SHARE_GROUPS[@]}")
+    local known="${ALL[*]} ${ON_CLUSTER[*]} ${OF_GROUPS[*]} ${OF_SHARE_GROUPS[*]} ${ON_REQUEST[*]}"
     for client in "${clients[@]}"; do
         declare -F "run_$(scenario_of "$client")" >/dev/null \
-            || fail "there is no client '$client'; there are: ${ALL[*]} ${ON_CLUSTER[*]} ${OF_GROUPS[*]} ${ON_REQUEST[*]}"
+            || fail "there is no client '$client'; there are: $known"
     done
     if [[ ${SEEDLOG_CI_TARGET:-seedlog} == kafka ]]; then
         local class_path

@@ -1,9 +1,9 @@
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -15,15 +15,19 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class Feed {
 
     static final int PARTITIONS = 6;
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
     private final Map<String, Long> ends = new ConcurrentSkipListMap<>();
     private final CompletableFuture<Integer> sent;
     private volatile boolean stopped;
 
     Feed(Node node, Admin admin, String topic) throws Exception {
+        this(node, admin, topic, Duration.ofMillis(40));
+    }
+
+    /** A feed with this pause between two records. */
+    Feed(Node node, Admin admin, String topic, Duration pause) throws Exception {
         createTopic(admin, topic);
-        sent = CompletableFuture.supplyAsync(() -> send(node, topic), task -> new Thread(task).start());
+        sent = CompletableFuture.supplyAsync(() -> send(node, topic, pause), task -> new Thread(task).start());
     }
 
     static void createTopic(Admin admin, String topic) throws Exception {
@@ -42,7 +46,7 @@ final class Feed {
         return sent.join();
     }
 
-    private int send(Node node, String topic) {
+    private int send(Node node, String topic, Duration pause) {
         int number = 0;
         try (var producer = new KafkaProducer<>(node.properties(), new StringSerializer(), new StringSerializer())) {
             for (; !stopped; number++) {
@@ -50,7 +54,7 @@ final class Feed {
                 producer.send(new ProducerRecord<>(topic, key % PARTITIONS, "key-" + key, String.valueOf(number)),
                         (metadata, error) -> ends.merge(topic + "-" + metadata.partition(), error == null ? 1L : 0L,
                                 Long::sum));
-                LockSupport.parkNanos(PAUSE_NANOS);
+                LockSupport.parkNanos(pause.toNanos());
             }
         }
         return number;

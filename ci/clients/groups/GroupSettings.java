@@ -5,13 +5,13 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Changes the settings of consumer and streams groups, whose members cannot choose their timeouts. */
+/** Changes the settings of consumer, share and streams groups, whose members cannot choose their timeouts. */
 final class GroupSettings {
 
     private GroupSettings() {
     }
 
-    /** The session outlasts a failover of the coordinator. The type is consumer or streams. */
+    /** The session outlasts a failover of the coordinator. The type is consumer, share or streams. */
     static void shortenTimeouts(Admin admin, String group, String type) throws Exception {
         set(admin, group, type + ".heartbeat.interval.ms", "500");
         set(admin, group, type + ".session.timeout.ms", "10000");

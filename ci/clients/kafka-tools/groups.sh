@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs Kafka's tools for groups against a consumer group (KIP-848) and a streams group (KIP-1071). Arguments: bootstrap
-# address, folder of the node. TOOLS_JAVA is the command of Java, TOOLS_CLASSPATH has the tools, and STREAMS_CLASSPATH
-# has StreamsInstance.
+# address, folder of the node, and `share` for a share group (KIP-932) instead. TOOLS_JAVA is the command of Java,
+# TOOLS_CLASSPATH has the tools, and STREAMS_CLASSPATH has StreamsInstance.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 bootstrap=$1 folder=$2
@@ -20,6 +20,7 @@ topics() { tool $tools.TopicCommand "$@"; }
 all_groups() { tool $tools.GroupsCommand --list "$@"; }
 consumers() { tool $tools.consumer.group.ConsumerGroupCommand "$@"; }
 streams() { tool $tools.streams.StreamsGroupCommand "$@"; }
+shares() { tool $tools.consumer.group.ShareGroupCommand "$@"; }
 configs() { tool $tools.ConfigCommand --entity-type groups --entity-name "$@"; }
 seedlog_group() { bin/seedlog group "$@" --bootstrap-server "$bootstrap" | tee -a "$folder/client"; }
 
@@ -107,7 +108,64 @@ streams_group() {
     done_with "kafka-streams-groups listed, described, reset and deleted a streams group"
 }
 
-configure
-consumer_group
-streams_group
+# work ARGUMENTS...: prints the records that kafka-console-share-consumer gets, sorted, in one line
+work() {
+    tool $tools.consumer.ConsoleShareConsumer --topic jobs --group workers --timeout-ms 30000 "$@" \
+        | grep -E '^[0-9]+$' | sort -n | paste -sd ,
+}
+
+share_group_with_members() {
+    local name
+    topics --create --topic jobs --partitions 4 >/dev/null
+    configs workers --alter --add-config share.auto.offset.reset=earliest,share.heartbeat.interval.ms=500 >/dev/null
+    seq 100 | tool $tools.ConsoleProducer --topic jobs --batch-size 100
+    for name in one two; do
+        become_tool $tools.consumer.ConsoleShareConsumer --topic jobs --group workers \
+            --command-property "client.id=$name" >"$scratch/$name" &
+        members+=($!)
+    done
+    eventually "one 2,two 2" "clients and their partition counts" columns 4,5 "${describe[@]}" --members
+    contains "$("${describe[@]}" --members --verbose)" " jobs:" "assignments of the members"
+    contains "$("${describe[@]}" --state --verbose)" " Stable " "state"
+    eventually 100 "sum of the start offsets" sum jobs 4 "${describe[@]}" --offsets
+    check "workers Share share" "$(columns 1- all_groups --share)" "kafka-groups"
+    check "workers Stable" "$(columns 1- shares --list --state)" "states of share groups"
+    contains "$(seedlog_group describe workers --json)" '"total_lag":0,' "seedlog group describe"
+    contains "$("${reset[@]}" --to-earliest || true)" "is not empty" "a reset of a live group"
+    contains "$(shares --delete-offsets --group workers --topic jobs || true)" "jobs Error" "deleting live offsets"
+    contains "$(shares --delete --group workers || true)" "not EMPTY" "a deletion of a live group"
+    stop_members
+    check "$(seq -s , 100)" "$(grep -hE '^[0-9]+$' "$scratch"/{one,two} | sort -n | paste -sd ,)" "printed records"
+    eventually "workers Empty" "state without members" columns 1- shares --list --state
+    done_with "two kafka-console-share-consumers printed each record once, and kafka-share-groups described them"
+}
+
+share_group() {
+    local -a describe=(shares --describe --group workers)
+    local -a reset=(shares --reset-offsets --group workers --topic jobs --execute)
+    share_group_with_members
+    "${reset[@]}" --to-earliest >/dev/null
+    check 100 "$(sum jobs 5 "${describe[@]}")" "lag after a reset"
+    contains "$(work --release --max-messages 10)" , "released records"
+    check 100 "$(sum jobs 6 "${describe[@]}" --verbose)" "lag after releases"
+    check "$(seq -s , 100)" "$(work --reject --max-messages 100)" "rejected records"
+    check 0 "$(sum jobs 5 "${describe[@]}")" "lag after rejections"
+    "${reset[@]}" --to-datetime 2020-01-01T00:00:00.000 >/dev/null
+    check 100 "$(sum jobs 5 "${describe[@]}")" "lag after a reset to a time"
+    "${reset[@]}" --to-latest >/dev/null
+    check 100 "$(sum jobs 4 "${describe[@]}")" "sum of the start offsets after a reset to the end"
+    contains "$(shares --delete-offsets --group workers --topic jobs)" "jobs Successful" "a deletion of offsets"
+    contains "$("${describe[@]}")" "has no offset information" "offsets after their deletion"
+    contains "$(shares --delete --group workers)" "was successful" "a deletion"
+    check "" "$(shares --list)" "groups at the end"
+    done_with "records were released and rejected, and kafka-share-groups reset and deleted offsets and the group"
+}
+
+if [[ ${3:-} == share ]]; then
+    share_group
+else
+    configure
+    consumer_group
+    streams_group
+fi
 echo "PASS kafka-group-tools"
