@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Replaces three nodes of another system by Seedlog, one after the other, and goes back. Nodes keep their directories and
 # their configuration, with TLS, SCRAM and ACLs. Some are killed while the cluster is mixed. One workload with
-# transactions and groups runs throughout, and its history must be valid.
+# transactions and groups runs throughout, and its history must be valid. From Kafka 4.2 on, a share group
+# runs beside it, and must catch up after each step.
 #
 #   ci/move.sh kafka VERSION [SEED]     such as 3.9.1
 #   ci/move.sh seedlog COMMIT [SEED]    an earlier commit of this repository
@@ -15,7 +16,7 @@ source ci/lib.sh
 source ci/lib/node.sh
 
 system=${1:?kafka or seedlog} version=${2:?a version or a commit} seed=${3:-1}
-work=$PWD/target/move/$system-$version jdk=${JAVA_HOME:+$JAVA_HOME/bin/} clients=
+work=$PWD/target/move/$system-$version jdk=${JAVA_HOME:+$JAVA_HOME/bin/} clients='' queue=''
 NODE_READY_SECONDS=120 NODE_STOP_SECONDS=60 HEALTHY_SECONDS=120
 # The time for which clients work on each mixture of nodes.
 STEP_SECONDS=5
@@ -23,7 +24,7 @@ SCRAM='org.apache.kafka.common.security.scram.ScramLoginModule required'
 export SEEDLOG_OPTS=-XX:TieredStopAtLevel=1 SEEDLOG_COMMAND_CONFIG=$work/admin.properties
 
 clean_up() {
-    [[ -z $clients ]] || kill -KILL "$clients" 2>/dev/null || true
+    for pid in $clients $queue; do kill -KILL "$pid" 2>/dev/null || true; done
     for id in 1 2 3; do node_end_if_alive "$work/$id"; done
 }
 
@@ -71,7 +72,8 @@ configure() {
             "listener.name.sasl_ssl.scram-sha-256.$(grep jaas "$work/admin.properties")" \
             authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer \
             'super.users=User:admin;User:CN=node' default.replication.factor=3 min.insync.replicas=2 \
-            {offsets.topic,transaction.state.log}.num.partitions=5 group.initial.rebalance.delay.ms=0 \
+            {offsets.topic,transaction.state.log,share.coordinator.state.topic}.num.partitions=5 \
+            group.initial.rebalance.delay.ms=0 \
             leader.imbalance.check.interval.seconds=3 log.roll.ms=5000 log.index.size.max.bytes=65536 \
             log.cleaner.{backoff.ms=1000,min.cleanable.ratio=0.01,dedupe.buffer.size=4000000} seedlog.shards=4 \
             >"$work/$id/server.properties"
@@ -105,6 +107,19 @@ await_healthy() {
     done
 }
 
+# Waits until the share group has accepted all records that were sent so far.
+await_queue() {
+    local deadline=$((SECONDS + HEALTHY_SECONDS)) target=0 sent accepted
+    while [[ -n $queue ]]; do
+        kill -0 "$queue" 2>/dev/null || fail "the share group's clients have ended early; see $work"
+        read -r sent accepted < <(tail -n 1 "$work/queue") || sent=0 accepted=0
+        ((target > 0)) || target=$sent
+        ((target == 0 || accepted < target)) || return 0
+        ((SECONDS < deadline)) || fail "the share group has not accepted record $accepted; see $work"
+        sleep 0.5
+    done
+}
+
 # restart ID term|kill9 other|ours
 restart() {
     "node_$2" "$work/$1"
@@ -116,6 +131,7 @@ restart() {
     echo "$SECONDS s: node $1 runs $3 after $2; $(grep 'ACTIVE CONTROLLER' "$work/status" | tr -s ' ' | tr '[:upper:]' '[:lower:]')"
     sleep $STEP_SECONDS
     kill -0 "$clients" 2>/dev/null || fail "the clients have ended early; see $work"
+    await_queue
 }
 
 rm -rf "$work"
@@ -138,7 +154,14 @@ workload=(bin/seedlog workload)
 "${workload[@]}" --bootstrap "$SEEDLOG_BOOTSTRAP_SERVER" --command-config "$work/alice.properties" --seed "$seed" \
     --for 12m --stop-file "$work/stop" --history "$work/history.edn" >"$work/verdict" 2>"$work/clients.log" &
 clients=$!
+if [[ $system == kafka ]] && printf '%s\n' 4.2 "$version" | sort --version-sort --check=quiet; then
+    "${jdk}java" "${NODE_KAFKA_OPTIONS[@]}" -cp "$(<"$work/classpath")" \
+        -Dorg.slf4j.simpleLogger.{showDateTime=true,dateTimeFormat=HH:mm:ss.SSS} ci/move/MovingQueue.java \
+        "$SEEDLOG_BOOTSTRAP_SERVER" "$work/alice.properties" "$work/stop" >"$work/queue" 2>"$work/queue.log" &
+    queue=$!
+fi
 sleep $((3 * STEP_SECONDS))
+await_queue
 
 restart 1 term ours
 restart 2 kill9 other
@@ -152,6 +175,11 @@ restart 3 term other
 touch "$work/stop"
 wait "$clients" || { cat "$work/verdict" >&2; fail "the clients' history is not valid; see $work"; }
 clients=
+if [[ -n $queue ]]; then
+    wait "$queue" || fail "the share group has not finished its work; see $work/queue.log"
+    queue=
+    tail -n 1 "$work/queue"
+fi
 bin/seedlog check "$work/history.edn"
 grep -q ':type :ok.*:commit-from' "$work/history.edn" || fail "no transaction was committed"
 grep -qE '^__consumer_offsets [0-9]+ [1-9]' "$work"/?/data-?/cleaner-offset-checkpoint || fail "no cleaner has run"
