@@ -98,11 +98,15 @@ public final class ShareGroups implements Groups {
     /**
      * Begins AlterShareGroupOffsets, which may create the group. The new group epoch fences leaders with the old state.
      *
-     * @param startOffsets has only partitions that exist
+     * @param startOffsets has only partitions that exist; if it has none, a missing group is not created, and the
+     *     command is rejected with UNKNOWN_TOPIC_OR_PARTITION
      */
     public Command<GroupRecord, StateChange> alterOffsets(String groupId,
             SortedMap<TopicPartitionId, Long> startOffsets) {
         return at -> {
+            if (startOffsets.isEmpty() && context.groups().find(groupId) == null) {
+                throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
+            }
             ShareDraft draft = ShareDraft.ofAny(context, config, groupId, new DecisionBuilder<>(at));
             requireIdle(draft);
             draft.raiseEpoch("its offsets were altered");

@@ -128,6 +128,9 @@ final class DescribeShareGroupOffsetsHandler {
             if (context.holdsTooMuch()) {
                 reply.reject(new Rejection(ErrorCode.MESSAGE_TOO_LARGE, ResultCollector.RESPONSE_FULL));
                 return;
+            } else if (groupId.isEmpty() && !wanted.isEmpty()) {
+                reply.reject(Rejection.of(ErrorCode.INVALID_GROUP_ID));
+                return;
             }
             SortedMap<TopicPartitionId, ShareState> asked = new TreeMap<>();
             for (DescribeShareGroupOffsetsRequestTopic each : wanted) {

@@ -99,7 +99,9 @@ final class ShareOffsetsHandlers {
             }
         }
         change(context, request.groupId(), groups -> groups.alterOffsets(request.groupId(), startOffsets),
-                results -> altered(request, topics, results), ShareOffsetsHandlers::notAltered);
+                results -> altered(request, topics, results),
+                rejection -> rejection.error() == UNKNOWN.error() ? altered(request, topics, new TreeMap<>())
+                        : notAltered(rejection));
     }
 
     private static WireMessage altered(AlterShareGroupOffsetsRequest request, List<NamedTopic> topics,

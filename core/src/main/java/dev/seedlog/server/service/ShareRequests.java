@@ -24,7 +24,7 @@ public final class ShareRequests {
     public static @Nullable Rejection check(MetadataImage image, @Nullable String groupId, @Nullable String memberId) {
         if (!areEnabled(image)) {
             return Rejection.of(ErrorCode.UNSUPPORTED_VERSION);
-        } else if (groupId == null) {
+        } else if (groupId == null || groupId.isEmpty()) {
             return new Rejection(ErrorCode.INVALID_REQUEST, "Invalid group id in the request.");
         }
         return memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH

@@ -80,6 +80,11 @@ final class PendingShareResponse {
         }
     }
 
+    /** Has the response name a partition even without records or an error. That confirms that it joined the session. */
+    void include(TopicPartitionId id) {
+        resultOf(id);
+    }
+
     /** Sets the result of a partition's acknowledgements; null is a success. */
     void setAcknowledged(TopicPartitionId id, @Nullable Rejection error) {
         resultOf(id).acknowledgeError = error;

@@ -83,6 +83,7 @@ final class ShareFetchHandler {
         }
         PendingShareResponse response = acknowledge(context, request, session);
         if (request.epoch() != ShareSession.CLOSE_EPOCH) {
+            request.named().stream().filter(id -> !session.has(id)).forEach(response::include);
             session.update(request.member(), request.named(), forgotten(sent));
             if (!sent.isRenewAck()) {
                 session.unknownPartitions()

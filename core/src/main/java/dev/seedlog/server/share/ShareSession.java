@@ -116,6 +116,11 @@ final class ShareSession implements MemoryAccount.Owner {
                 .of(partition.topicId(), null, partition.partitionId());
     }
 
+    /** Whether the member has added a partition of a known topic, and not forgotten it. */
+    boolean has(TopicPartitionId partition) {
+        return owners.containsKey(partition);
+    }
+
     /** Adds the partitions that a ShareFetch names, and then removes those that it forgets. */
     void update(ShareMember member, List<TopicPartitionId> named, List<TopicPartitionId> forgotten) {
         named.stream().filter(partition -> !owners.containsKey(partition)).forEach(unknown::add);

@@ -32,6 +32,10 @@ import dev.seedlog.share.StateApi;
 import dev.seedlog.share.StateApis;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.AlterShareGroupOffsetsRequest;
+import dev.seedlog.wire.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
+import dev.seedlog.wire.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
+import dev.seedlog.wire.message.AlterShareGroupOffsetsResponse;
 import dev.seedlog.wire.message.DeleteShareGroupOffsetsRequest;
 import dev.seedlog.wire.message.DeleteShareGroupOffsetsResponse;
 import java.util.List;
@@ -167,6 +171,20 @@ class ShareCoordinatorTest {
         assertEquals(List.of(), q.offsets());
         assertEquals(UNKNOWN_TOPIC_OR_PARTITION.code(), deleteOffsets().responses().get(0).errorCode());
         assertEquals(INVALID_REQUEST, errorOf(StateApis.READ, ShareState.ofLeader(0)));
+    }
+
+    /** A share group never expires, and would keep its id from the other types of groups. */
+    @Test
+    void offsetsOfUnknownTopicsCreateNoGroup() {
+        q = WorkQueue.cluster(1).create(1);
+        var topic = AlterShareGroupOffsetsRequestTopic.builder().topicName("unknown")
+                .partitions(List.of(AlterShareGroupOffsetsRequestPartition.builder().build())).build();
+        AlterShareGroupOffsetsResponse response = q.ask(Api.ALTER_SHARE_GROUP_OFFSETS,
+                AlterShareGroupOffsetsRequest.builder().groupId(WorkQueue.GROUP).topics(List.of(topic)).build(),
+                AlterShareGroupOffsetsResponse::read, AlterShareGroupOffsetsResponse::errorCode);
+
+        assertEquals(UNKNOWN_TOPIC_OR_PARTITION.code(), response.responses().get(0).partitions().get(0).errorCode());
+        assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, q.deleteGroup());
     }
 
     private DeleteShareGroupOffsetsResponse deleteOffsets() {

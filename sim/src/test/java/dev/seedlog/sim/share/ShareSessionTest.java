@@ -2,6 +2,7 @@ package dev.seedlog.sim.share;
 
 import static dev.seedlog.share.AcknowledgeType.ACCEPT;
 import static dev.seedlog.sim.share.Worker.batch;
+import static dev.seedlog.wire.ErrorCode.INVALID_GROUP_ID;
 import static dev.seedlog.wire.ErrorCode.INVALID_SHARE_SESSION_EPOCH;
 import static dev.seedlog.wire.ErrorCode.NONE;
 import static dev.seedlog.wire.ErrorCode.SHARE_SESSION_NOT_FOUND;
@@ -19,6 +20,8 @@ import dev.seedlog.wire.message.AlterClientQuotasRequest;
 import dev.seedlog.wire.message.AlterClientQuotasResponse;
 import dev.seedlog.wire.message.CreateAclsRequest;
 import dev.seedlog.wire.message.CreateAclsResponse;
+import dev.seedlog.wire.message.DescribeShareGroupOffsetsRequest;
+import dev.seedlog.wire.message.DescribeShareGroupOffsetsResponse;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -31,6 +34,32 @@ class ShareSessionTest {
 
     @AutoClose
     private WorkQueue q;
+
+    @Test
+    void aResponseNamesAnIdlePartitionOnlyWhenItJoinsTheSession() {
+        q = WorkQueue.simple();
+        Worker a = q.worker("a");
+        assertEquals("", a.fetch());
+        assertEquals(1, a.lastResponse().responses().size());
+        assertEquals("", a.fetch());
+        assertEquals(List.of(), a.lastResponse().responses());
+    }
+
+    /** An empty id has no share coordinator, so these requests would wait in vain. */
+    @Test
+    void anEmptyGroupIdIsRejected() {
+        q = WorkQueue.simple();
+        assertEquals("INVALID_REQUEST", q.worker("a").with(request -> request.groupId("")).fetch());
+
+        var topic = DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestTopic.builder()
+                .topicName(WorkQueue.TOPIC).partitions(List.of(0)).build();
+        var group = DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup.builder()
+                .topics(List.of(topic)).build();
+        assertEquals(INVALID_GROUP_ID.code(), q.ask(Api.DESCRIBE_SHARE_GROUP_OFFSETS,
+                DescribeShareGroupOffsetsRequest.builder().groups(List.of(group)).build(),
+                DescribeShareGroupOffsetsResponse::read, response -> response.groups().get(0).errorCode())
+                .groups().get(0).errorCode());
+    }
 
     @Test
     void requestsOutOfOrderAreRejectedAndTheSessionGoesOn() {
