@@ -41,6 +41,9 @@ public final class DataDirectory {
         settings.put("transaction.state.log.num.partitions", "3");
         settings.put("transaction.state.log.replication.factor", "1");
         settings.put("transaction.state.log.min.isr", "1");
+        settings.put("share.coordinator.state.topic.num.partitions", "3");
+        settings.put("share.coordinator.state.topic.replication.factor", "1");
+        settings.put("share.coordinator.state.topic.min.isr", "1");
         settings.put("group.initial.rebalance.delay.ms", "0");
         // Kafka responses DeleteRecords before it is durable. A kill would undo it.
         settings.put("log.flush.start.offset.checkpoint.interval.ms", "200");
@@ -68,10 +71,10 @@ public final class DataDirectory {
         return this;
     }
 
-    /** Has consumer and streams groups assign at once, so that their responses do not depend on time. */
+    /** Has consumer, streams and share groups assign at once, so that their responses do not depend on time. */
     public DataDirectory withoutGroupDelays() {
         return set("group.consumer.assignment.interval.ms", "0").set("group.streams.assignment.interval.ms", "0")
-                .set("group.streams.initial.rebalance.delay.ms", "0");
+                .set("group.streams.initial.rebalance.delay.ms", "0").set("group.share.assignment.interval.ms", "0");
     }
 
     /** Resets a configuration of the next node to its default. */

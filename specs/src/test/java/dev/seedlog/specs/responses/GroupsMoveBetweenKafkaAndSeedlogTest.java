@@ -1,5 +1,8 @@
 package dev.seedlog.specs.responses;
 
+import static org.apache.kafka.clients.consumer.AcknowledgeType.ACCEPT;
+import static org.apache.kafka.clients.consumer.AcknowledgeType.REJECT;
+import static org.apache.kafka.clients.consumer.AcknowledgeType.RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,11 +11,14 @@ import dev.seedlog.specs.interop.DataDirectory;
 import dev.seedlog.specs.interop.ForkedJvm;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Apache Kafka and Seedlog take over each other's consumer and streams groups from the same directory. No epoch
- * changes, so the records and the hash of the topics are the same.
+ * Apache Kafka and Seedlog take over each other's groups of all four types from the same directory, which has Kafka's
+ * default features. No epoch changes, so the records and the hash of the topics are the same.
  */
 @Tag("apache-kafka")
 @Tag("slow")
@@ -39,6 +45,8 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
     private Path folder;
     private DataDirectory directory;
     private JsonConnection connection;
+    private String jobsId;
+    private int sessionEpoch;
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -46,18 +54,34 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
         directory = new DataDirectory(folder).withoutGroupDelays().set("broker.rack", "east")
                 .set("group.streams.num.standby.replicas", "1");
         directory.formatByKafka(List.of("--standalone"));
+        // Kafka stores a new start offset only with its next write.
+        long startOffset = isKafkaFirst ? 1 : 2;
         List<JsonNode> groups = on(isKafkaFirst, () -> {
             createGroups();
+            createShareGroup();
+            assertEquals("{0=1, 1=1, 2=1, 3=1, 4=1, 5=1, 6=1, 7=1, 8=1, 9=1}", acquire(10));
+            acknowledge(0, 0, ACCEPT);
+            acknowledge(1, 9, ACCEPT, RELEASE, ACCEPT, ACCEPT, REJECT, RELEASE, ACCEPT, ACCEPT, ACCEPT);
+            assertShareOffsets(startOffset, 12);
             return describe();
         });
         on(!isKafkaFirst, () -> {
+            assertShareOffsets(startOffset, 12);
             assertUnchanged(groups);
+            assertEquals("{2=2, 6=2, 10=1, 11=1, 12=1}", acquire(5));
+            acknowledge(2, 2, ACCEPT);
+            acknowledge(6, 6, RELEASE);
+            acknowledge(10, 12, ACCEPT, RELEASE, ACCEPT);
             downgradeAndDelete();
             return null;
         });
-        JsonNode listed = on(isKafkaFirst, () -> ask(ApiKeys.LIST_GROUPS, "{}").get("groups"));
-        assertEquals(Set.of("classic"), Set.copyOf(listed.findValuesAsText("groupType")));
-        assertEquals(List.of("mixed"), listed.findValuesAsText("groupId"));
+        JsonNode listed = on(isKafkaFirst, () -> {
+            assertShareOffsets(6, 9);
+            assertEquals("{6=3, 11=2, 13=1}", acquire(3));
+            return ask(ApiKeys.LIST_GROUPS, "{}").get("groups");
+        });
+        assertEquals(List.of("mixed classic", "old classic", "queue share"), listed.valueStream()
+                .map(group -> group.get("groupId").asText() + " " + group.get("groupType").asText()).sorted().toList());
     }
 
     /** Leaves members in each state: stable, revoking, waiting for a release, and static but absent. */
@@ -73,12 +97,71 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
         heartbeat("plain", "c", 0, "subscribedTopicNames: ['log-a'], instanceId: 'away', " + JOIN);
         heartbeat("plain", "c", -2, "instanceId: 'away'");
         heartbeat("mixed", "a", 0, "subscribedTopicNames: ['orders'], " + JOIN);
-        ask(ApiKeys.JOIN_GROUP,
-                "{groupId: 'mixed', groupInstanceId: 'old', sessionTimeoutMs: 300000, rebalanceTimeoutMs:"
-                        + " 300000, protocolType: 'consumer', protocols: [{name: 'range', metadata: '" + SUBSCRIPTION
-                        + "'}]}");
+        joinAsClassic("mixed");
+        String member = joinAsClassic("old").get("memberId").asText();
+        askOk(ApiKeys.SYNC_GROUP, ("{groupId: 'old', generationId: 1, memberId: '%s', protocolType: 'consumer',"
+                + " protocolName: 'range', assignments: [{memberId: '%<s', assignment: 'AAAAAAAA/////w=='}]}")
+                .formatted(member));
         await(() -> !streamsHeartbeat("a", 0, "processId: 'one', " + JOIN_APP).get("activeTasks").isEmpty());
         streamsHeartbeat("b", 0, "processId: 'two', " + JOIN_APP);
+    }
+
+    private JsonNode joinAsClassic(String group) throws Exception {
+        String fields = "{groupId: '%s', groupInstanceId: 'old', sessionTimeoutMs: 300000, rebalanceTimeoutMs: 300000,"
+                + " protocolType: 'consumer', protocols: [{name: 'range', metadata: '%s'}]}";
+        return askOk(ApiKeys.JOIN_GROUP, fields.formatted(group, SUBSCRIPTION));
+    }
+
+    /** The group has one member, and 20 records to deliver. */
+    private void createShareGroup() throws Exception {
+        jobsId = ask(ApiKeys.CREATE_TOPICS,
+                "{timeoutMs: 30000, topics: [{name: 'jobs', numPartitions: 1, replicationFactor: 1}]}")
+                .at("/topics/0/topicId").asText();
+        String produce = InvalidValues.expand("{acks: -1, timeoutMs: 30000, topicData: [{topicId: '" + jobsId
+                + "', partitionData: [{index: 0, records: '$ten'}]}]}");
+        await(() -> ask(ApiKeys.PRODUCE, produce).findValue("baseOffset").asLong() == 10);
+        askOk(ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                "{groupId: 'queue', topics: [{topicName: 'jobs', partitions: [{startOffset: 0}]}]}");
+        await(() -> !askAs(ApiKeys.SHARE_GROUP_HEARTBEAT, "queue", "a", 0, "subscribedTopicNames: ['jobs']")
+                .at("/assignment/topicPartitions").isEmpty());
+    }
+
+    /** Opens a share session, and returns the delivery count of each acquired offset. */
+    private String acquire(int records) throws Exception {
+        Map<Long, Integer> counts = new TreeMap<>();
+        sessionEpoch = 0;
+        await(() -> {
+            String limits = "maxWaitMs: 500, minBytes: 1, shareAcquireMode: 1, maxRecords: %d, batchSize: %<d";
+            for (JsonNode range : askInSession(ApiKeys.SHARE_FETCH, limits.formatted(records - counts.size()), "")
+                    .at("/responses/0/partitions/0/acquiredRecords")) {
+                LongStream.rangeClosed(range.get("firstOffset").asLong(), range.get("lastOffset").asLong())
+                        .forEach(offset -> counts.put(offset, range.get("deliveryCount").asInt()));
+            }
+            return counts.size() >= records;
+        });
+        return counts.toString();
+    }
+
+    private void acknowledge(long firstOffset, long lastOffset, AcknowledgeType... types) throws Exception {
+        JsonNode response = askInSession(ApiKeys.SHARE_ACKNOWLEDGE, "isRenewAck: false",
+                "{firstOffset: %d, lastOffset: %d, acknowledgeTypes: %s}".formatted(firstOffset, lastOffset,
+                        Stream.of(types).map(type -> type.id).toList()));
+        assertEquals(List.of("0", "0"), response.findValuesAsText("errorCode"), response::toString);
+    }
+
+    private JsonNode askInSession(ApiKeys api, String fields, String acknowledgements) throws Exception {
+        return askOk(api, ("{groupId: 'queue', memberId: 'a', shareSessionEpoch: %d, %s,"
+                + " topics: [{topicId: '%s', partitions: [{acknowledgementBatches: [%s]}]}]}")
+                .formatted(sessionEpoch++, fields, jobsId, acknowledgements));
+    }
+
+    /** A node that has just started may not know the lag yet. */
+    private void assertShareOffsets(long startOffset, long lag) throws Exception {
+        String all = "{groups: [{groupId: 'queue', topics: null}]}";
+        await(() -> ask(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, all).findPath("lag").asLong() > 0);
+        JsonNode offsets = ask(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, all);
+        assertEquals(List.of(startOffset, lag),
+                List.of(offsets.findValue("startOffset").asLong(), offsets.findValue("lag").asLong()));
     }
 
     private void assertUnchanged(List<JsonNode> groups) throws Exception {
@@ -87,6 +170,7 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
         heartbeat("plain", "a", epochOf(groups, "plain"), "");
         heartbeat("pattern", "a", epochOf(groups, "pattern"), "");
         streamsHeartbeat("b", groups.get(1).at("/groups/0/groupEpoch").asInt(), "");
+        askAs(ApiKeys.SHARE_GROUP_HEARTBEAT, "queue", "a", groups.get(2).findValue("memberEpoch").asInt(), "");
         assertEquals(List.of(), differences(groups));
     }
 
@@ -106,12 +190,14 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
         streamsHeartbeat("a", -1, "");
         streamsHeartbeat("b", -1, "");
         ask(ApiKeys.DELETE_GROUPS, "{groupsNames: ['plain', 'pattern', 'app']}");
-        await(() -> ask(ApiKeys.LIST_GROUPS, "{typesFilter: ['classic']}").get("groups").size() == 1);
+        await(() -> ask(ApiKeys.LIST_GROUPS, "{typesFilter: ['classic']}").get("groups").size() == 2);
     }
 
     private List<JsonNode> describe() throws Exception {
         return List.of(ask(ApiKeys.CONSUMER_GROUP_DESCRIBE, "{groupIds: ['plain', 'pattern', 'mixed']}"),
-                ask(ApiKeys.STREAMS_GROUP_DESCRIBE, "{groupIds: ['app']}"));
+                ask(ApiKeys.STREAMS_GROUP_DESCRIBE, "{groupIds: ['app']}"),
+                ask(ApiKeys.SHARE_GROUP_DESCRIBE, "{groupIds: ['queue']}"),
+                ask(ApiKeys.DESCRIBE_GROUPS, "{groups: ['old']}"));
     }
 
     /** Kafka shows the partition count of a changelog only after the first heartbeat. */
@@ -137,9 +223,12 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
     }
 
     private JsonNode askAs(ApiKeys api, String group, String member, int epoch, String fields) throws Exception {
-        JsonNode response =
-                ask(api, "{groupId: '%s', memberId: '%s', memberEpoch: %d%s}".formatted(group, member, epoch,
-                        fields.isEmpty() ? "" : ", " + fields));
+        return askOk(api, "{groupId: '%s', memberId: '%s', memberEpoch: %d%s}".formatted(group, member, epoch,
+                fields.isEmpty() ? "" : ", " + fields));
+    }
+
+    private JsonNode askOk(ApiKeys api, String fields) throws Exception {
+        JsonNode response = ask(api, fields);
         assertEquals(0, response.get("errorCode").asInt(), response::toString);
         return response;
     }

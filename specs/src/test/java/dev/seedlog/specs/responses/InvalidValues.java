@@ -3,6 +3,7 @@ package dev.seedlog.specs.responses;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -37,6 +38,8 @@ final class InvalidValues {
         BY_NAME.put("long-name", "x".repeat(250));
         byte[] valid = batchOf(RECORD);
         put("valid", valid);
+        put("ten", bytes(MemoryRecords.withRecords(Compression.NONE,
+                Collections.nCopies(10, RECORD).toArray(SimpleRecord[]::new))));
         put("empty", new byte[0]);
         put("truncated", Arrays.copyOf(valid, valid.length - 1));
         put("corrupt", ByteBuffer.wrap(valid.clone()).putInt(CRC, 0).array());
