@@ -1,5 +1,7 @@
 package dev.seedlog.specs.responses;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -70,14 +72,20 @@ final class Comparison {
         }
     }
 
+    /** Asserts that all differences are listed, and that each line of this file covers one. */
+    void assertListedIn(String file) {
+        assertAll(() -> assertEquals("", notListed(), "not in specs/protocol/" + file),
+                () -> assertEquals("", notFound(file), "in specs/protocol/" + file + ", but no difference any more"));
+    }
+
     /** The differences that are neither fixed nor listed, one in each line, with their versions. */
-    String notListed() {
+    private String notListed() {
         return notListed.entrySet().stream().map(each -> each.getKey() + "\t" + each.getValue())
                 .collect(Collectors.joining("\n"));
     }
 
     /** The lines of a file that cover no difference and must be deleted. */
-    String notFound(String file) throws IOException {
+    private String notFound(String file) throws IOException {
         return ListedDifference.of(file).stream().filter(line -> line.always() && !found.contains(line.line()))
                 .map(ListedDifference::line).collect(Collectors.joining("\n"));
     }

@@ -1,11 +1,7 @@
 package dev.seedlog.specs.responses;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -28,6 +24,10 @@ class DenialsMatchKafkaTest {
 
     private static final String NODES = "127.0.0.1";
     private static final String CLIENT = "127.0.0.2";
+    private static final List<AclBinding> OF_NODES = List.of(acl(ResourceType.TOPIC, "*", NODES, AclOperation.ALL),
+            acl(ResourceType.GROUP, "*", NODES, AclOperation.ALL),
+            acl(ResourceType.TRANSACTIONAL_ID, "*", NODES, AclOperation.ALL),
+            acl(ResourceType.CLUSTER, "kafka-cluster", NODES, AclOperation.ALL));
     private static final List<AclBinding> TO_WRITE_AND_ALTER = List.of(
             acl(ResourceType.TOPIC, "plain", CLIENT, AclOperation.WRITE),
             acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.ALTER),
@@ -44,15 +44,9 @@ class DenialsMatchKafkaTest {
     @Test
     void aClientIsDeniedTheSameInTheSameWay() throws Exception {
         try (RespondingCluster kafka = start("kafka", true); RespondingCluster seedlog = start("seedlog", false)) {
-            CompletableFuture.allOf(CompletableFuture.runAsync(kafka::begin),
-                    CompletableFuture.runAsync(seedlog::begin)).get();
+            RespondingCluster.beginBoth(kafka, seedlog);
             Comparison comparison = new Comparison("differences.tsv", "differences-of-denials.tsv");
-            List<AclBinding> ofNodes = new ArrayList<>();
-            for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
-                ofNodes.add(acl(type, "*", NODES, AclOperation.ALL));
-            }
-            ofNodes.add(acl(ResourceType.CLUSTER, "kafka-cluster", NODES, AclOperation.ALL));
-            askAfter(ofNodes, comparison, kafka, seedlog, "requests.tsv", "denied-requests.tsv");
+            askAfter(OF_NODES, comparison, kafka, seedlog, "requests.tsv", "denied-requests.tsv");
             comparison.askBothOnce(Request.of("invalid-requests.tsv"), kafka, seedlog);
             askAfter(List.of(acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.READ),
                     acl(ResourceType.TOPIC, "orders", CLIENT, AclOperation.DESCRIBE_CONFIGS),
@@ -69,8 +63,27 @@ class DenialsMatchKafkaTest {
             }
             askAfter(List.of(acl(ResourceType.CLUSTER, "kafka-cluster", CLIENT, AclOperation.ALTER)),
                     comparison, kafka, seedlog, "acl-requests.tsv");
-            assertEquals("", comparison.notListed(), "not in specs/protocol/differences-of-denials.tsv");
-            assertEquals("", comparison.notFound("differences-of-denials.tsv"), "listed there, but no difference");
+            comparison.assertListedIn("differences-of-denials.tsv");
+        }
+    }
+
+    @Test
+    void aClientOfAShareGroupIsDeniedTheSameInTheSameWay() throws Exception {
+        try (RespondingCluster kafka = start("kafka", true); RespondingCluster seedlog = start("seedlog", false)) {
+            RespondingCluster.beginBoth(kafka, seedlog);
+            Comparison comparison = new Comparison("differences.tsv", "differences-of-share-groups.tsv",
+                    "differences-of-share-denials.tsv");
+            comparison.askBoth(Request.of("share-start-requests.tsv"), kafka, seedlog);
+            for (List<AclBinding> more : List.of(OF_NODES,
+                    List.of(acl(ResourceType.GROUP, "queue", CLIENT, AclOperation.DESCRIBE),
+                            acl(ResourceType.GROUP, "hasty", CLIENT, AclOperation.READ)),
+                    List.of(acl(ResourceType.GROUP, "queue", CLIENT, AclOperation.READ),
+                            acl(ResourceType.GROUP, "hasty", CLIENT, AclOperation.DELETE)),
+                    List.of(acl(ResourceType.TOPIC, "plain", CLIENT, AclOperation.DESCRIBE)),
+                    List.of(acl(ResourceType.TOPIC, "plain", CLIENT, AclOperation.READ)))) {
+                askAfter(more, comparison, kafka, seedlog, "denied-share-requests.tsv");
+            }
+            comparison.assertListedIn("differences-of-share-denials.tsv");
         }
     }
 

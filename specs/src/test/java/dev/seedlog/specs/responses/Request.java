@@ -25,6 +25,7 @@ record Request(boolean controller, ApiKeys api, int lowestVersion, int highestVe
             .configure(JsonParser.Feature.ALLOW_UNQUOTED_FIELD_NAMES, true)
             .configure(JsonParser.Feature.ALLOW_SINGLE_QUOTES, true).build();
     private static final int COLUMNS = 5;
+    private static final String UNTIL = ", until ";
 
     /** The requests of a file. */
     static List<Request> of(String file) throws IOException {
@@ -32,6 +33,12 @@ record Request(boolean controller, ApiKeys api, int lowestVersion, int highestVe
                 Request.class.getResourceAsStream(file), StandardCharsets.UTF_8))) {
             return reader.lines().filter(line -> !line.startsWith("#")).map(Request::parse).toList();
         }
+    }
+
+    /** The text that the response must have before it is compared; empty if the first response counts. */
+    String awaitedText() {
+        int at = name.indexOf(UNTIL);
+        return at < 0 ? "" : name.substring(at + UNTIL.length());
     }
 
     private static Request parse(String line) {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -39,7 +40,8 @@ final class RespondingCluster implements AutoCloseable {
         // The delay outlasts the test, because Kafka's first retention check deletes the records with old timestamps.
         this.directory = new DataDirectory(folder)
                 .set("log.retention.hours", "200").set("log.roll.hours", "100")
-                .set("log.initial.task.delay.ms", "2000000").set("some.plugin.setting", "x");
+                .set("log.initial.task.delay.ms", "2000000").set("some.plugin.setting", "x")
+                .set("group.share.min.record.lock.duration.ms", "1000");
         directory.withoutGroupDelays();
     }
 
@@ -58,8 +60,13 @@ final class RespondingCluster implements AutoCloseable {
         connect();
     }
 
-    /** Starts the node and creates its topics. Returns when it accepts requests. */
-    void begin() {
+    /** Starts two nodes at once, and creates their topics. Returns when they accept requests. */
+    static void beginBoth(RespondingCluster kafka, RespondingCluster seedlog) throws Exception {
+        CompletableFuture.allOf(CompletableFuture.runAsync(kafka::begin), CompletableFuture.runAsync(seedlog::begin))
+                .get();
+    }
+
+    private void begin() {
         try {
             if (isKafka) {
                 directory.formatByKafka(List.of("--standalone"));
@@ -106,8 +113,20 @@ final class RespondingCluster implements AutoCloseable {
         return versions.get(request.controller()).get(request.api().id);
     }
 
-    /** The response, or a text if there is none. */
+    /** The first response that has the request's awaited text, or a text if there is none. */
     JsonNode respond(Request request, short version) throws Exception {
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        JsonNode response = respondOnce(request, version);
+        while (!response.toString().contains(request.awaitedText())) {
+            if (System.nanoTime() > deadlineNanos) {
+                return TextNode.valueOf((isKafka ? "Kafka" : "Seedlog") + " still responds with " + response);
+            }
+            response = respondOnce(request, version);
+        }
+        return response;
+    }
+
+    private JsonNode respondOnce(Request request, short version) throws Exception {
         String fields = request.fields();
         for (Map.Entry<String, String> id : namesOfIds.entrySet()) {
             fields = fields.replace("'" + id.getValue() + "'", "'" + id.getKey() + "'");
