@@ -12,15 +12,21 @@ class LabelWorker {
         try (var consumer = Clients.shareConsumer(servers, "workers", "labels")) {
             while (true) {
                 for (var label : consumer.poll(Duration.ofSeconds(1))) {
-                    try {
-                        printer.print(label.value());
-                        consumer.acknowledge(label, AcknowledgeType.ACCEPT);
-                    } catch (IOException e) {
-                        // The fix: the outage is not the record's fault, so the worker keeps it and tries again.
-                        consumer.acknowledge(label, AcknowledgeType.RENEW);
-                        Thread.sleep(100);
-                    }
+                    print(printer, label.value());
+                    consumer.acknowledge(label, AcknowledgeType.ACCEPT);
                 }
+            }
+        }
+    }
+
+    /** The fix: an outage is not the record's fault, so the worker keeps its lock and tries again. */
+    private static void print(Printer printer, String label) throws InterruptedException {
+        while (true) {
+            try {
+                printer.print(label);
+                return;
+            } catch (IOException e) {
+                Thread.sleep(100);
             }
         }
     }

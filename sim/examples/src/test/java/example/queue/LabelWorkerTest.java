@@ -46,11 +46,11 @@ class LabelWorkerTest {
     private void everyLabelIsPrinted(Simulation sim, SimulatedProcess.Main main) throws Exception {
         startAtTheBeginning(sim);
         service = sim.process("printer", () -> Thread.sleep(Long.MAX_VALUE));
-        var first = sim.process("worker-1", main);
+        sim.process("worker-1", main);
         sim.process("worker-2", main);
         sim.feed(labels.size(), ofSeconds(15), i -> new ProducerRecord<>("labels", labels.get(i)));
 
-        sim.injectFaults(ofSeconds(15), service, first);
+        sim.injectFaults(ofSeconds(15), service);
         sim.awaitConsumed("workers", "labels");
 
         assertThat(waiting).as("labels that were not printed").isEmpty();

@@ -185,9 +185,7 @@ public final class QueueProgram implements NodeProgram {
                 return;
             }
             int key = ((ShareValue.Progress) op.invoked().value()).key();
-            // A group has no start offset before its first change is stored.
-            boolean hasNoRecords = end != null && (end == 0 || shares.profile(plan.groupId(), key).start() < 0);
-            boolean isFinal = end != null && (found.startOffset() >= end || found.startOffset() < 0 && hasNoRecords);
+            boolean isFinal = end != null && found.startOffset() >= end;
             if (isFinal) {
                 drained.add(partition.name());
             }
