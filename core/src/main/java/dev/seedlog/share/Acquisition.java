@@ -13,6 +13,12 @@ import java.util.List;
  */
 public final class Acquisition {
 
+    /**
+     * A larger batch is acquired in parts. Each offset can get a state of its own, and the whole state must fit into
+     * one record of {@code __share_group_state}. No group can set a higher limit of locks.
+     */
+    private static final int MAX_NEW_OFFSETS_OF_BATCH = 10_000;
+
     private final InFlightRecords records;
     private final DeliveryRules rules;
     private final String memberId;
@@ -27,7 +33,7 @@ public final class Acquisition {
 
     /** The meaning of the limit of records (KIP-1206). The order is that of the numbers in requests. */
     public enum Mode {
-        /** The last batch is acquired whole. */
+        /** The last batch is acquired whole, unless it is huge. */
         BATCH_OPTIMIZED,
         /** The limit is exact. */
         RECORD_LIMIT
@@ -84,7 +90,7 @@ public final class Acquisition {
     private long acquireFrom(long from, long batchLastOffset) {
         OffsetRange range = records.rangeAt(from);
         int deliveryCount = range == null ? 0 : range.deliveryCount;
-        long last = range == null ? batchLastOffset : Math.min(batchLastOffset, range.lastOffset);
+        long last = Math.min(batchLastOffset, range == null ? from + MAX_NEW_OFFSETS_OF_BATCH - 1 : range.lastOffset);
         if (deliveryCount >= rules.deliveryLimit()) {
             // The limit was lowered.
             records.skip(from, last, rules.failedState());

@@ -68,6 +68,8 @@ final class PendingShareFetch {
     void stop() {
         if (patience != Patience.STOPPED) {
             patience = Patience.STOPPED;
+            // An expiry before the current shard replies would ask further shards, which no longer have the session.
+            wait.stop();
             advance();
         }
     }

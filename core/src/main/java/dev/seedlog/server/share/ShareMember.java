@@ -7,6 +7,14 @@ import dev.seedlog.share.SharePartitionKey;
 /** The sender of a ShareFetch or ShareAcknowledge. */
 record ShareMember(String groupId, String memberId, ClientInfo client) {
 
+    /**
+     * The member id together with the principal. Sessions and locks belong to it, because a member id is no secret:
+     * ShareGroupDescribe lists it. The length keeps one user from spelling the id of another.
+     */
+    String qualifiedId() {
+        return memberId.length() + ":" + memberId + client.requirePrincipal().inAcls();
+    }
+
     SharePartitionKey keyOf(TopicPartitionId id) {
         return new SharePartitionKey(groupId, id);
     }

@@ -71,7 +71,7 @@ record ShareRequest(ShareMember member, int epoch, List<TopicPartitionId> named,
     }
 
     ShareSession.Key sessionKey() {
-        return new ShareSession.Key(member.groupId(), member.memberId());
+        return new ShareSession.Key(member.groupId(), member.qualifiedId());
     }
 
     boolean hasAcknowledgements() {

@@ -55,7 +55,7 @@ final class ShareSession implements MemoryAccount.Owner {
     private int nextEpoch = 1;
     private @Nullable PendingShareFetch fetch;
 
-    /** A broker has one session for a member. */
+    /** A broker has one session for each {@link ShareMember#qualifiedId} in a group. */
     record Key(String groupId, String memberId) implements Comparable<Key> {
         @Override
         public int compareTo(Key other) {

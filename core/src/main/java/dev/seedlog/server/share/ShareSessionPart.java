@@ -28,6 +28,7 @@ final class ShareSessionPart {
     private final SharePartitions partitions;
     private final BatchAcquirer acquirer;
     private final Runnable announce;
+    private final String lockOwner;
     private final Map<TopicPartitionId, Subscription> subscriptions = new LinkedHashMap<>();
     /** A partition that was read goes to the end, so that all get their turn. */
     private final Set<Subscription> ready = new LinkedHashSet<>();
@@ -72,6 +73,7 @@ final class ShareSessionPart {
         this.acquirer = acquirer;
         this.member = member;
         this.announce = announce;
+        this.lockOwner = member.qualifiedId();
     }
 
     /** The locks in a forgotten partition stay until they are acknowledged or expire, as in Kafka. */
@@ -92,7 +94,7 @@ final class ShareSessionPart {
         for (Subscription each : subscriptions.values()) {
             SharePartition partition = releasesLocks ? partitions.find(member.keyOf(each.id)) : null;
             if (partition != null) {
-                partition.release(member.memberId());
+                partition.release(lockOwner);
             }
             each.unsubscribe();
         }
@@ -146,8 +148,12 @@ final class ShareSessionPart {
         if (partition == null) {
             return null;
         }
-        BatchAcquirer.Result result = acquirer.acquire(partition, member.memberId(), limits, mayCopy);
-        partition.advance();
+        long changeBefore = partition.records().lastChange();
+        BatchAcquirer.Result result = acquirer.acquire(partition, lockOwner, limits, mayCopy);
+        // A read without an effect wakes no subscriber. Otherwise two that wait for a cold read would never yield.
+        if (result.batches() != null || partition.records().lastChange() != changeBefore) {
+            partition.advance();
+        }
         count(partition, result);
         if (result.error() != ErrorCode.NONE) {
             errors.put(subscription.id, Rejection.of(result.error()));

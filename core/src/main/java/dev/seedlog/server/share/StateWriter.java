@@ -76,7 +76,8 @@ final class StateWriter {
             call(StateApis.WRITE, new ShareState(stateEpoch, partition.leaderEpoch(), write.startOffset(),
                     write.deliveryCompleteCount(), write.batches()), nothing -> onWritten(write));
         } else if (!hasConfirmed(wantedCall)) {
-            call(StateApis.READ, ShareState.ofLeader(partition.leaderEpoch()), this::onRead);
+            long completeCount = records.deliveryCompleteCount();
+            call(StateApis.READ, ShareState.ofLeader(partition.leaderEpoch()), stored -> onRead(stored, completeCount));
         }
     }
 
@@ -101,8 +102,11 @@ final class StateWriter {
         }
     }
 
-    private void onRead(ShareState stored) {
-        if (stored.stateEpoch() != stateEpoch || stored.startOffset() != records.writtenStartOffset()) {
+    /** A new group of the same name can have the same epoch and start offset, but has finished none of the records. */
+    private void onRead(ShareState stored, long completeCount) {
+        if (stored.stateEpoch() != stateEpoch || stored.startOffset() != records.writtenStartOffset()
+                || new InFlightRecords(stored.startOffset(), stored.batches())
+                        .deliveryCompleteCount() != completeCount) {
             onFailed(Rejection.of(ErrorCode.FENCED_STATE_EPOCH));
         }
     }

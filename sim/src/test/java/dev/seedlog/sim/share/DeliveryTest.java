@@ -15,7 +15,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.share.AcknowledgeType;
+import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.message.ShareFetchRequest;
+import dev.seedlog.wire.message.ShareFetchResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -222,6 +226,24 @@ class DeliveryTest {
 
     @Test
     void recordsInTheObjectStoreAreDelivered() {
+        createWithRemoteRecords();
+        Worker a = q.worker("a").exactly(6);
+
+        assertEquals("0-5 6-9 10-15", a.fetch() + " " + a.fetch() + " " + a.fetch());
+    }
+
+    @Test
+    void membersThatWaitForAColdReadDoNotWakeEachOther() {
+        createWithRemoteRecords();
+        List<Worker> workers = IntStream.range(0, 12).mapToObj(number -> q.worker("w" + number).exactly(1)).toList();
+
+        workers.forEach(Worker::beginFetch);
+        assertEquals(IntStream.range(0, 12).boxed().toList(),
+                workers.stream().map(Worker::receive).map(Integer::valueOf).sorted().toList());
+    }
+
+    /** Of 30 records, the first 20 are only in the object store. */
+    private void createWithRemoteRecords() {
         q = WorkQueue
                 .cluster(1, "seedlog.remote.storage.url", "s3://bucket", "remote.log.manager.task.interval.ms", "200")
                 .create(1, "remote.storage.enable", "true", "internal.segment.bytes", "300", "local.retention.bytes",
@@ -229,9 +251,36 @@ class DeliveryTest {
                 .startAt(-1).configure("share.auto.offset.reset", "earliest").produce(10, 10, 10);
         q.cluster.awaitUntil(() -> q.cluster.call(RecordCalls.offset(new TopicPartition(WorkQueue.TOPIC, 0), -4))
                 .value() == 20);
-        Worker a = q.worker("a").exactly(6);
+    }
 
-        assertEquals("0-5 6-9 10-15", a.fetch() + " " + a.fetch() + " " + a.fetch());
+    @Test
+    void theStateOfAHugeBatchFitsIntoTheStateTopic() {
+        q = WorkQueue.cluster(1).create(1, "max.message.bytes", "2000000").startAt(0).produce(60_000);
+        Worker a = q.worker("a");
+        int last = Integer.parseInt(a.fetch().split("-")[1]);
+
+        assertEquals(NONE, a.acknowledge(batch(0, last, IntStream.rangeClosed(0, last)
+                .mapToObj(offset -> offset % 2 == 0 ? RELEASE : ACCEPT).toArray(AcknowledgeType[]::new))));
+        assertEquals("0#2", a.exactly(1).fetch());
+    }
+
+    @Test
+    void theLargestOffsetsAndPartitionsAreHarmless() {
+        q = WorkQueue.simple().produce(1);
+        Worker a = q.worker("a");
+        assertEquals("0", a.fetch());
+        assertEquals(INVALID_REQUEST, a.accept(0, Long.MAX_VALUE));
+        assertEquals(INVALID_REQUEST, a.acknowledge(batch(Long.MAX_VALUE, Long.MAX_VALUE, ACCEPT, RELEASE)));
+        assertEquals(NONE, a.close());
+
+        var partitions = IntStream.of(Integer.MIN_VALUE, -1, Integer.MAX_VALUE)
+                .mapToObj(index -> ShareFetchRequest.FetchPartition.builder().partitionIndex(index).build()).toList();
+        var topic = ShareFetchRequest.FetchTopic.builder().topicId(q.id()).partitions(partitions).build();
+        q.leader().call(Api.SHARE_FETCH, 2, ShareFetchRequest.builder().groupId(WorkQueue.GROUP).memberId("b")
+                .maxRecords(1).topics(List.of(topic)).build(), ShareFetchResponse::read).responses().get(0).partitions()
+                .forEach(each -> assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), each.errorCode()));
+        assertEquals("", q.startAt(Long.MAX_VALUE).worker("c").fetch());
+        assertEquals(List.of(Long.MAX_VALUE + " lag 0"), q.offsets());
     }
 
     @Test

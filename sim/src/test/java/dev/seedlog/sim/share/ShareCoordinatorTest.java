@@ -150,6 +150,31 @@ class ShareCoordinatorTest {
                 "a new group of the same name has the same epoch");
     }
 
+    @Test
+    void aNewGroupOfTheSameNameGetsTheRecordsThatTheOldOneHasAccepted() {
+        q = WorkQueue.simple().produce(4);
+        Worker idle = q.worker("idle");
+        assertEquals("0-3", idle.fetch());
+        assertEquals(NONE, idle.acknowledge(batch(0, 0, RELEASE), batch(1, 3, ACCEPT)));
+
+        assertEquals(NONE, q.deleteGroup());
+        assertEquals("0-3", q.startAt(0).worker("b").fetch());
+    }
+
+    @Test
+    void aGroupContinuesAfterAResetWhenTheStateTopicWasDeleted() {
+        q = WorkQueue.simple().produce(4);
+        Worker a = q.worker("a").with(request -> request.maxWaitMs(20_000));
+        assertEquals("0-3", a.fetch());
+
+        assertEquals(NONE, q.cluster.call(TopicCalls.delete(WorkQueue.STATE_TOPIC)).error());
+        q.pass(1_000);
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, a.accept(0, 1));
+        assertEquals("UNKNOWN_SERVER_ERROR", a.fetch());
+        q.startAt(2);
+        assertEquals("2-3", a.fetch());
+    }
+
     private ErrorCode errorOf(StateApi<?, ?> api, ShareState sent) {
         return ErrorCode.forCode(Rejection.codeOf(q.call(api, sent).rejection()));
     }

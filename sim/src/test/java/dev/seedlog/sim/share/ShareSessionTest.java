@@ -3,6 +3,7 @@ package dev.seedlog.sim.share;
 import static dev.seedlog.share.AcknowledgeType.ACCEPT;
 import static dev.seedlog.sim.share.Worker.batch;
 import static dev.seedlog.wire.ErrorCode.INVALID_GROUP_ID;
+import static dev.seedlog.wire.ErrorCode.INVALID_RECORD_STATE;
 import static dev.seedlog.wire.ErrorCode.INVALID_SHARE_SESSION_EPOCH;
 import static dev.seedlog.wire.ErrorCode.NONE;
 import static dev.seedlog.wire.ErrorCode.SHARE_SESSION_NOT_FOUND;
@@ -15,6 +16,7 @@ import dev.seedlog.client.admin.FeatureCalls;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterClientQuotasRequest;
 import dev.seedlog.wire.message.AlterClientQuotasResponse;
@@ -106,6 +108,38 @@ class ShareSessionTest {
         b.beginFetch().crash();
         assertEquals("1#3", q.worker("c").fetch());
         assertEquals(1, q.leader().metric(METRIC + "ShareSessionEvictionsPerSec"));
+    }
+
+    @Test
+    void aFetchAsksNoShardAfterItsSessionHasEndedAndItsWaitIsOver() {
+        q = WorkQueue.cluster(1).create(12).startAt(0);
+        for (int events = 0; events < 60; events++) {
+            Worker a = q.worker("a").with(request -> request.maxWaitMs(50));
+            q.pass(10);
+            a.beginFetch();
+            int[] left = {events};
+            q.cluster.stepUntil(() -> left[0]-- == 0);
+            SimulatedNode broker = q.cluster.node(1).pause();
+            a.crash();
+            broker.resume();
+            q.pass(100);
+        }
+        assertEquals(0, q.leader().metric(METRIC + "ShareSessionsCount"));
+    }
+
+    @Test
+    void anotherUserGainsNothingFromAMemberId() {
+        q = WorkQueue.withLogins().produce(2);
+        Worker a = q.worker("a");
+        assertEquals("0-1", a.fetch());
+
+        Worker other = q.worker("a").as("other");
+        assertEquals(SHARE_SESSION_NOT_FOUND, other.atEpoch(1).reject(0, 0));
+        assertEquals(SHARE_SESSION_NOT_FOUND, other.close());
+        assertEquals("", other.atEpoch(0).fetch());
+        assertEquals(INVALID_RECORD_STATE, other.reject(0, 0));
+        assertEquals(NONE, other.close());
+        assertEquals(NONE, a.accept(0, 1));
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.SaslMechanism;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.TopicPartitionId;
@@ -48,6 +50,7 @@ import dev.seedlog.wire.message.ProduceRequest;
 import dev.seedlog.wire.message.ProduceResponse;
 import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ShareGroupHeartbeatResponse;
+import dev.seedlog.wire.sasl.SaslCredentials;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,11 +84,32 @@ final class WorkQueue implements AutoCloseable {
 
     /** Starts brokers with four shards, and without the topic. The settings are names and values in turn. */
     static WorkQueue cluster(int brokers, String... settings) {
+        return new WorkQueue(builder(brokers, settings).start());
+    }
+
+    private static SimulatedCluster.Builder builder(int brokers, String... settings) {
         List<String> roles = new ArrayList<>(Collections.nCopies(brokers, "broker"));
         roles.add("controller");
-        return new WorkQueue(ClusterDriver.simulated(1).roles(roles.toArray(String[]::new)).shards(4)
+        return ClusterDriver.simulated(1).roles(roles.toArray(String[]::new)).shards(4)
                 .config("offsets.topic.num.partitions", "1").config("share.coordinator.state.topic.num.partitions", "1")
-                .configs(pairs(settings)).start());
+                .configs(pairs(settings));
+    }
+
+    /** Like {@link #simple}, with the users {@code admin} and {@code other}. Requests are those of the first. */
+    static WorkQueue withLogins() {
+        SimulatedCluster.Builder builder = builder(1,
+                "listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms", "PLAIN", "sasl.mechanism.controller.protocol", "PLAIN",
+                "sasl.mechanism.inter.broker.protocol", "PLAIN").loginAs(login("admin"));
+        for (String listener : List.of("plaintext", "controller")) {
+            builder.config("listener.name." + listener + ".plain.sasl.jaas.config", "org.apache.kafka.common.security"
+                    + ".plain.PlainLoginModule required username=admin password=x user_admin=x user_other=x;");
+        }
+        return new WorkQueue(builder.start()).create(1).startAt(0);
+    }
+
+    static SaslCredentials login(String user) {
+        return new SaslCredentials(SaslMechanism.PLAIN, user, "x", new SeededRandom(1));
     }
 
     /** One broker and one partition, which the group reads from offset 0. */

@@ -69,6 +69,12 @@ final class Worker {
         return this;
     }
 
+    /** Sends the following requests on a new connection of a user. */
+    Worker as(String user) {
+        connection = queue.cluster.connect(broker.address(), WorkQueue.login(user));
+        return this;
+    }
+
     void crash() {
         connection.close();
         queue.pass(100);

@@ -66,7 +66,7 @@ public final class ValidValues implements RequestGenerator.Values {
             case SHARE_GROUP_DESCRIBE -> List.of(new Step(Api.SHARE_GROUP_HEARTBEAT, 1));
             case SHARE_FETCH, READ_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE_SUMMARY, DESCRIBE_SHARE_GROUP_OFFSETS,
                     DELETE_SHARE_GROUP_OFFSETS ->
-                List.of(RESET);
+                    List.of(RESET);
             case SHARE_ACKNOWLEDGE -> List.of(RESET, new Step(Api.SHARE_FETCH, 2));
             case WRITE_SHARE_GROUP_STATE -> List.of(RESET, new Step(Api.READ_SHARE_GROUP_STATE, 0));
             case STREAMS_GROUP_DESCRIBE -> List.of(new Step(Api.STREAMS_GROUP_HEARTBEAT, 0));
