@@ -302,6 +302,11 @@ public final class InFlightRecords {
                 batches);
     }
 
+    /** Frees the memory of all ranges. No record may be acquired or acknowledged afterwards. */
+    public void discard() {
+        ranges.clear();
+    }
+
     /** The share coordinator has stored a write. */
     public void written(Write write) {
         writtenChange = write.change;

@@ -71,6 +71,11 @@ final class OffsetRanges {
         return low;
     }
 
+    void clear() {
+        ranges.clear();
+        ranges.trimToSize();
+    }
+
     /** Advances the start over the records that are done, and joins neighbours that are alike. */
     void compact(long writtenChange) {
         int kept = 0;

@@ -310,6 +310,8 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
             writer.stop();
             context.shard().env().probes().report(LOG, new ShareEvent.PartitionUnloaded(Subject.group(key.groupId()),
                     leader.log().partition(), records.writtenStartOffset(), reason));
+            // An idle session keeps this object until its next fetch, and no account counts it any more.
+            records.discard();
         }
         state = State.UNLOADED;
         if (load != null) {

@@ -129,6 +129,7 @@ final class StateWriter {
     void stop() {
         if (call != null) {
             call.cancel();
+            call = null;
         }
         if (backoff != null) {
             backoff.stop();

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.share;
 
 import static dev.seedlog.share.AcknowledgeType.ACCEPT;
+import static dev.seedlog.share.AcknowledgeType.RELEASE;
 import static dev.seedlog.sim.share.Worker.batch;
 import static dev.seedlog.wire.ErrorCode.INVALID_GROUP_ID;
 import static dev.seedlog.wire.ErrorCode.INVALID_RECORD_STATE;
@@ -16,6 +17,7 @@ import dev.seedlog.client.admin.FeatureCalls;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.share.AcknowledgeType;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.AlterClientQuotasRequest;
@@ -24,8 +26,11 @@ import dev.seedlog.wire.message.CreateAclsRequest;
 import dev.seedlog.wire.message.CreateAclsResponse;
 import dev.seedlog.wire.message.DescribeShareGroupOffsetsRequest;
 import dev.seedlog.wire.message.DescribeShareGroupOffsetsResponse;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -140,6 +145,27 @@ class ShareSessionTest {
         assertEquals(INVALID_RECORD_STATE, other.reject(0, 0));
         assertEquals(NONE, other.close());
         assertEquals(NONE, a.accept(0, 1));
+    }
+
+    @Test
+    void anIdleSessionKeepsNoStateOfAnUnloadedPartitionInTheHeap() throws JMException {
+        q = WorkQueue.simple().produce(5_000);
+        Worker idle = q.worker("idle");
+        assertEquals("0-4999", idle.fetch());
+        assertEquals(NONE, idle.acknowledge(batch(0, 4_999, IntStream.range(0, 5_000)
+                .mapToObj(offset -> offset % 2 == 0 ? RELEASE : ACCEPT).toArray(AcknowledgeType[]::new))));
+        long before = rangesInTheHeap();
+
+        assertEquals("", q.startAt(5_000).worker("b").fetch());
+        assertEquals(5_000, before - rangesInTheHeap(), 100);
+    }
+
+    private static long rangesInTheHeap() throws JMException {
+        String histogram = (String) ManagementFactory.getPlatformMBeanServer().invoke(
+                new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram", new Object[] {null},
+                new String[] {String[].class.getName()});
+        return histogram.lines().filter(line -> line.endsWith(" dev.seedlog.share.OffsetRange"))
+                .mapToLong(line -> Long.parseLong(line.strip().split(" +")[1])).sum();
     }
 
     @Test
