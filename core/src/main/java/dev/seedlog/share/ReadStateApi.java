@@ -2,6 +2,8 @@ package dev.seedlog.share;
 
 import dev.seedlog.machine.Command;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.EpochStartField;
+import dev.seedlog.wire.extension.Extension;
 import dev.seedlog.wire.message.ReadShareGroupStateRequest;
 import dev.seedlog.wire.message.ReadShareGroupStateRequest.PartitionData;
 import dev.seedlog.wire.message.ReadShareGroupStateRequest.ReadStateData;
@@ -27,15 +29,19 @@ final class ReadStateApi extends StateApi<ReadShareGroupStateRequest, ReadShareG
     public ReadShareGroupStateRequest request(String groupId, List<StateItem> items) {
         return ReadShareGroupStateRequest.builder().groupId(groupId).topics(byTopic(items,
                 item -> PartitionData.builder().partition(item.partition()).leaderEpoch(item.state().leaderEpoch())
-                        .build(),
+                        .unknownTaggedFields(Extension.fields(new EpochStartField(item.state().startOffset()))).build(),
                 (id, partitions) -> ReadStateData.builder().topicId(id).partitions(partitions).build())).build();
     }
 
     @Override
     public List<StateItem> items(ReadShareGroupStateRequest request) {
         return flatten(request.topics(), ReadStateData::partitions,
-                (topic, each) -> StateItem.of(topic.topicId(), each.partition(),
-                        ShareState.ofLeader(each.leaderEpoch())));
+                (topic, each) -> StateItem.of(topic.topicId(), each.partition(), ofLeader(each)));
+    }
+
+    private static ShareState ofLeader(PartitionData partition) {
+        EpochStartField start = EpochStartField.in(partition);
+        return ShareState.ofLeader(partition.leaderEpoch(), start == null ? ShareState.UNSET : start.offset());
     }
 
     @Override

@@ -77,17 +77,28 @@ public final class ShareMachine implements CoordinatorMachine<ShareRecord> {
                     return Decision.read(entry.state);
                 }
             }
-            return Decision.atomic(List.of(new ShareRecord.Snapshot(key, entry == null ? 0 : entry.snapshotEpoch + 1,
-                    initial, at.epochMillis(), at.epochMillis())), initial);
+            return snapshot(key, entry, initial, at);
         };
     }
 
     /**
      * ReadShareGroupState: returns a state and fences earlier leaders. It appends a record even for a known leader
      * epoch, so that a deposed coordinator cannot respond with an old state.
+     *
+     * <p>If an earlier leader's state reaches into the new epoch, the log has lost its end, as in a power cut. Other
+     * records get these offsets, so the state is truncated too.
      */
     public Command<ShareRecord, ShareState> read(SharePartitionKey key, ShareState ofLeader) {
-        return at -> update(key, require(key, ofLeader, "Read"), ofLeader, at);
+        return at -> {
+            Entry entry = require(key, ofLeader, "Read");
+            ShareState fence = ShareState.ofLeader(ofLeader.leaderEpoch());
+            long epochStartOffset = ofLeader.startOffset();
+            boolean isOfEarlierLeader =
+                    entry.state.leaderEpoch() != ShareState.UNSET && entry.state.leaderEpoch() < fence.leaderEpoch();
+            return isOfEarlierLeader && epochStartOffset >= 0 && entry.state.endOffset() > epochStartOffset
+                    ? snapshot(key, entry, entry.state.truncatedTo(epochStartOffset).plus(fence), at)
+                    : update(key, entry, fence, at);
+        };
     }
 
     /** WriteShareGroupState. A leader that has not read the state since its initialization has that of another one. */
@@ -123,11 +134,15 @@ public final class ShareMachine implements CoordinatorMachine<ShareRecord> {
     private Decision<ShareRecord, ShareState> update(SharePartitionKey key, Entry entry, ShareState change,
             DecisionPoint at) {
         ShareState next = entry.state.plus(change);
-        ShareRecord record = entry.updates >= updatesPerSnapshot
-                ? new ShareRecord.Snapshot(key, entry.snapshotEpoch + 1, next, at.epochMillis(), at.epochMillis())
-                : new ShareRecord.Update(key, entry.snapshotEpoch,
-                        next.withBatches(StateBatch.merge(List.of(), change.batches(), next.startOffset())));
-        return Decision.atomic(List.of(record), next);
+        return entry.updates >= updatesPerSnapshot ? snapshot(key, entry, next, at)
+                : Decision.atomic(List.of(new ShareRecord.Update(key, entry.snapshotEpoch,
+                        next.withBatches(StateBatch.merge(List.of(), change.batches(), next.startOffset())))), next);
+    }
+
+    private static Decision<ShareRecord, ShareState> snapshot(SharePartitionKey key, @Nullable Entry entry,
+            ShareState next, DecisionPoint at) {
+        return Decision.atomic(List.of(new ShareRecord.Snapshot(key, entry == null ? 0 : entry.snapshotEpoch + 1, next,
+                at.epochMillis(), at.epochMillis())), next);
     }
 
     private Entry require(SharePartitionKey key, ShareState sent, String operation) {

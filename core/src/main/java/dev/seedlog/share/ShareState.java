@@ -26,7 +26,28 @@ public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int 
 
     /** The change that only fences earlier leaders. */
     public static ShareState ofLeader(int leaderEpoch) {
-        return new ShareState(UNSET, leaderEpoch, UNSET, UNSET, List.of());
+        return ofLeader(leaderEpoch, UNSET);
+    }
+
+    /** The same for a read by a leader, with the offset at which its epoch begins in place of the start offset. */
+    public static ShareState ofLeader(int leaderEpoch, long epochStartOffset) {
+        return new ShareState(UNSET, leaderEpoch, epochStartOffset, UNSET, List.of());
+    }
+
+    /** The offset after the last one that has a state. */
+    long endOffset() {
+        return batches.isEmpty() ? startOffset : batches.get(batches.size() - 1).lastOffset() + 1;
+    }
+
+    /** This state without the offsets from one on. */
+    ShareState truncatedTo(long offset) {
+        List<StateBatch> kept = batches.stream().filter(batch -> batch.firstOffset() < offset)
+                .map(batch -> new StateBatch(batch.firstOffset(), Math.min(batch.lastOffset(), offset - 1),
+                        batch.state(), batch.deliveryCount()))
+                .toList();
+        long start = Math.min(startOffset, offset);
+        return new ShareState(stateEpoch, leaderEpoch, start,
+                (int) new InFlightRecords(start, kept).deliveryCompleteCount(), kept);
     }
 
     /** This state after a change. Nothing moves backwards, so a late or repeated write does no harm. */

@@ -79,6 +79,11 @@ public final class PartitionLeader extends ServedPartition {
         return highWatermark() >= epochStartOffset;
     }
 
+    /** The log end offset at which this leader has begun its epoch. */
+    public long epochStartOffset() {
+        return epochStartOffset;
+    }
+
     /** The topic's configuration. */
     public TopicSettings settings() {
         return settings;

@@ -52,13 +52,14 @@ final class SharePartitionLoad {
     }
 
     private void read() {
-        call(StateApis.READ, ShareState.ofLeader(partition.leaderEpoch()), state -> {
-            if (state.startOffset() >= 0) {
-                partition.onLoaded(state);
-            } else {
-                reset(state.stateEpoch());
-            }
-        });
+        call(StateApis.READ, ShareState.ofLeader(partition.leaderEpoch(), partition.leader().epochStartOffset()),
+                state -> {
+                    if (state.startOffset() >= 0) {
+                        partition.onLoaded(state);
+                    } else {
+                        reset(state.stateEpoch());
+                    }
+                });
     }
 
     private void reset(int stateEpoch) {
@@ -87,6 +88,8 @@ final class SharePartitionLoad {
                     } else if (found.error() == ErrorCode.NONE) {
                         then.accept(found.offset());
                     } else {
+                        context.warn("Could not find the first offset of a share partition: " + found.error(),
+                                partition);
                         backoff.startIn(BACKOFF_NANOS);
                     }
                 });

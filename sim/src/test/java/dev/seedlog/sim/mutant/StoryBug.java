@@ -52,6 +52,9 @@ enum StoryBug {
     /** The delivery to a member that crashes is not stored, so a poison record loops (KAFKA-19972). */
     CRASH_IS_NO_DELIVERY(Bug.in("share.StateBatch", "deliveryCount/0", PlantedBugs.Nothing.class),
             "sim.share.KnownShareBugsTest", "aMemberThatCrashesUsesUpADelivery"),
+    /** The state of a share partition keeps offsets that its log has lost. */
+    LOST_OFFSETS_SKIPPED(Bug.in("share.ShareState", "endOffset/0", PlantedBugs.Nothing.class),
+            "sim.share.KnownShareBugsTest", "newRecordsAtTheOffsetsOfLostOnesAreDelivered"),
     /** Retention counts records twice that are in both tiers (KAFKA-20732). */
     RECORDS_COUNTED_TWICE(
             Bug.in("log.LocalTier", "bytesFrom/1", PlantedTieringBugs.FromTheStart.class),

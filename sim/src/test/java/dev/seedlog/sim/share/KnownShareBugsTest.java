@@ -167,6 +167,23 @@ public class KnownShareBugsTest {
         }
     }
 
+    @Test
+    public void newRecordsAtTheOffsetsOfLostOnesAreDelivered() {
+        try (WorkQueue q = WorkQueue.simple().produce(2)) {
+            String segment = q.leader().logDirs().get(0) + "/" + WorkQueue.TOPIC + "-0/00000000000000000000.log";
+            byte[] flushed = q.leader().disk().content(segment);
+            Worker a = q.produce(6).worker("a");
+            assertEquals("0-7", a.fetch());
+            assertEquals(NONE, a.acknowledge(batch(0, 3, ACCEPT), batch(4, 4, RELEASE), batch(5, 7, ACCEPT)));
+
+            q.cluster.allowDataLoss();
+            q.leader().kill().disk().overwrite(segment, flushed);
+            q.cluster.node(1).start().awaitServing();
+            assertEquals("2-9",
+                    q.pass(20_000).produce(8).worker("b").with(request -> request.maxWaitMs(30_000)).fetch());
+        }
+    }
+
     /** Two brokers, of which the one without the share coordinator leads the topic. */
     private static WorkQueue withCoordinatorApart() {
         WorkQueue q = WorkQueue.cluster(2, "share.coordinator.state.topic.replication.factor", "1",
