@@ -3,6 +3,7 @@ package dev.seedlog.sim.draw;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.plan.AdminPlan;
+import dev.seedlog.sim.workload.plan.ClientKind;
 import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.ProducerPlan;
@@ -83,7 +84,7 @@ public final class PlanCheck {
         if (client instanceof ProducerPlan producer && producer.compressions().isEmpty()) {
             return client.id() + " has no compression; write [:none]";
         }
-        if ((client instanceof AdminPlan || client instanceof ClusterPlan ? topicNames() : client.topics()).isEmpty()) {
+        if ((ClientKind.of(client).isAdministrator() ? topicNames() : client.topics()).isEmpty()) {
             return client.id() + " has no topic";
         }
         for (String name : client.topics()) {

@@ -96,6 +96,7 @@ public final class PlanDefaults {
                 RunSettings.SHARDS, "1",
                 "offsets.topic.num.partitions", "1",
                 "transaction.state.log.num.partitions", "1",
+                "share.coordinator.state.topic.num.partitions", "1",
                 "group.initial.rebalance.delay.ms", "500",
                 // Only batches below the checkpointed recovery point are damaged.
                 "log.flush.offset.checkpoint.interval.ms", "2000",

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.histories.Extras;
+import dev.seedlog.histories.F;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
@@ -87,7 +88,7 @@ class SeedRunTest {
     void aWrittenHistoryWithoutAnAcknowledgedRecordIsRejected() throws IOException {
         List<Op> forged = new ArrayList<>();
         for (Op op : history(3)) {
-            boolean last = op.type() == OpType.OK && op.extras().flag(Extras.FINAL);
+            boolean last = op.type() == OpType.OK && op.f().equals(F.POLL) && op.extras().flag(Extras.FINAL);
             forged.add(last ? new Op(op.index(), op.timeNanos(), op.process(), op.type(), op.f(),
                     withoutLastRecord((OpValue.Mops) op.value()), op.extras()) : op);
         }

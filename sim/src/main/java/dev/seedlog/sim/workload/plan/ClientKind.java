@@ -36,7 +36,8 @@ public enum ClientKind {
         return Stream.of(values()).filter(kind -> kind.type.isInstance(client)).findFirst().orElseThrow();
     }
 
-    boolean isKillable() {
-        return this != ADMIN && this != OPERATOR && this != QUEUE;
+    /** Whether its clients administer the cluster. They name no topics, and are never killed. */
+    public boolean isAdministrator() {
+        return this == ADMIN || this == OPERATOR || this == QUEUE;
     }
 }

@@ -96,7 +96,7 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ClientPlan> clients) {
 
     /** The ids of the clients that may be killed: all but administrators and operators. */
     public List<String> killableClientIds() {
-        return retainClients(client -> ClientKind.of(client).isKillable()).clientIds();
+        return retainClients(client -> !ClientKind.of(client).isAdministrator()).clientIds();
     }
 
     /** Whether the plan creates this topic. */
