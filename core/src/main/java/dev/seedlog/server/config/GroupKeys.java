@@ -80,10 +80,12 @@ final class GroupKeys {
         }
         GroupConfigKey limits = GroupConfigKey.of(key.name());
         if (limits.min() != null && value.longValue() < broker.getLong(limits.min())) {
-            problems.add(key.name() + " must be greater than or equal to " + limits.min().name());
+            problems.add(key.name() + " must be greater than or equal to " + limits.min().name() + ", which is "
+                    + broker.getLong(limits.min()));
         }
         if (limits.max() != null && value.longValue() > broker.getLong(limits.max())) {
-            problems.add(key.name() + " must be less than or equal to " + limits.max().name());
+            problems.add(key.name() + " must be less than or equal to " + limits.max().name() + ", which is "
+                    + broker.getLong(limits.max()));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.cli.ExitStatus;
 import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.TopicSpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,23 @@ class ShareCommandsTest {
                 .endsSilently(ExitStatus.PIPE_CLOSED);
         assertTrue(run("group describe piped --json").succeeds().contains("\"total_lag\":3,\"members\":[]"));
         assertEquals("a\nb\nc\n", run("consume jobs --share piped -n 3").succeeds());
+    }
+
+    @Test
+    void settingsThatWillNotWorkGetAWarning() {
+        String set = "config set --group warned ";
+        String letters = set + "errors.deadletterqueue.topic.name=";
+        run(set + "share.auto.offset.reset=earliest").endsSilently(ExitStatus.OK);
+        createAtStart("warned");
+        run(set + "share.auto.offset.reset=latest").fails(ExitStatus.OK, "applies only to new topics");
+        run(letters + "jobs.dlq").fails(ExitStatus.OK, "does not begin with 'dlq.'");
+        run(letters + "dlq.plain").fails(ExitStatus.OK, "does not exist");
+
+        cluster.createTopic(TopicSpec.named("dlq.plain"));
+        cluster.createTopic(TopicSpec.named("dlq.jobs").config("errors.deadletterqueue.group.enable", "true"));
+        run(letters + "dlq.plain").fails(ExitStatus.OK, "lacks errors.deadletterqueue.group.enable=true");
+        run(letters + "dlq.jobs").endsSilently(ExitStatus.OK);
+        run(set + "share.delivery.count.limit=20").fails(ExitStatus.FAILURE, "count.limit, which is 10");
     }
 
     @Test

@@ -53,7 +53,7 @@ final class SettingsPage {
                 %s
                 ## Groups
 
-                A consumer or streams group can [override](../guides/groups.md#settings-of-one-group) these settings,
+                A consumer, share or streams group can [override](../guides/groups.md#settings-of-one-group) these,
                 within the node's limits, such as `group.consumer.min.session.timeout.ms`.
 
                 %s

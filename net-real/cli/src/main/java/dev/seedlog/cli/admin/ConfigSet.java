@@ -44,5 +44,6 @@ final class ConfigSet extends ConfigSubcommand {
             configs.requireKnown(values.keySet());
         }
         print(configs.alter(values));
+        configs.warningsOn(values).forEach(this::warn);
     }
 }

@@ -118,7 +118,7 @@ final class GroupSeek extends ClientCommand {
 
     private CommandFailure active() {
         return CommandFailure.failed("group '" + groupId + "' has members, which would overwrite the offsets; stop its"
-                + " consumers first");
+                + " consumers first, and wait for the session timeout of killed ones");
     }
 
     private static Matcher parse(String selection) {

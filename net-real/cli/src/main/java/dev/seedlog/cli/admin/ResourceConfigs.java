@@ -14,6 +14,7 @@ import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -129,6 +130,12 @@ final class ResourceConfigs {
         changes.forEach((key, value) -> table.add(key, value(key),
                 value != null && isSensitive(key) ? HIDDEN : value));
         return table;
+    }
+
+    /** A sentence for each new value that will not have the effect that it suggests. */
+    List<String> warningsOn(Map<String, @Nullable String> values) {
+        return resource.type() == ConfigResource.GROUP ? new ShareSettingWarnings(session, resource.name()).of(values)
+                : List.of();
     }
 
     /** Brokers treat an unknown key as sensitive, too. */
