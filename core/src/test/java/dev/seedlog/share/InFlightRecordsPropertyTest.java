@@ -61,7 +61,7 @@ class InFlightRecordsPropertyTest {
                 .map(batch -> 10 * batch.deliveryCount() + batch.state().ordinal());
     }
 
-    /** What the members know of one offset. */
+    /** The state of one offset, as its members have seen it. */
     private static final class Known {
         private String holder;
         private long deadlineNanos;
