@@ -9,6 +9,7 @@ import dev.seedlog.cli.RecoverCommand;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.cli.StartCommand;
 import dev.seedlog.cli.admin.AclCommand;
+import dev.seedlog.cli.admin.BrokerCommand;
 import dev.seedlog.cli.admin.ConfigCommand;
 import dev.seedlog.cli.admin.GroupCommand;
 import dev.seedlog.cli.admin.StatusCommand;
@@ -54,6 +55,7 @@ public final class Main {
         commands.put("user", () -> TerminalCommand.commandLine(UserCommand.class, terminal));
         commands.put("config", () -> TerminalCommand.commandLine(ConfigCommand.class, terminal));
         commands.put("status", () -> TerminalCommand.commandLine(StatusCommand.class, terminal));
+        commands.put("broker", () -> TerminalCommand.commandLine(BrokerCommand.class, terminal));
         commands.put("tier", () -> TerminalCommand.commandLine(TierCommand.class, terminal));
         commands.put("migrate", () -> TerminalCommand.commandLine(MigrateCommand.class, terminal));
         commands.put("format", FormatCommand::new);

@@ -1,0 +1,12 @@
+package dev.seedlog.cli.admin;
+
+import dev.seedlog.cli.client.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** The commands for one node of a running cluster. */
+@Command(name = "broker", description = "Prepares the stop of a node.", subcommands = {})
+public final class BrokerCommand extends CommandGroup {
+
+    BrokerCommand() {
+    }
+}
