@@ -96,6 +96,17 @@ public final class ClusterCalls {
                 });
     }
 
+    /** The topics with a log on a broker, also those that the user may not describe. */
+    public static AdminCall<List<String>> hostedTopics(AdminCall.Target broker) {
+        return new SimpleCall<>(Api.DESCRIBE_LOG_DIRS, broker,
+                version -> DescribeLogDirsRequest.builder().topics(null).build(), (body, version) -> {
+                    DescribeLogDirsResponse response = DescribeLogDirsResponse.read(body, version);
+                    return response.errorCode() != 0 ? AdminCall.Response.failed(response.errorCode(), null)
+                            : AdminCall.Response.of(response.results().stream().flatMap(each -> each.topics().stream())
+                                    .map(DescribeLogDirsResponse.DescribeLogDirsTopic::name).distinct().toList());
+                });
+    }
+
     private static BrokerDetails detailsIn(DescribeLogDirsResponse response) {
         SetAsideField setAside = SetAsideField.in(response);
         return new BrokerDetails(setAside == null ? OptionalLong.empty() : OptionalLong.of(setAside.sizeBytes()),

@@ -1,8 +1,10 @@
 package dev.seedlog.client.admin;
 
+import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;
 import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireFormatException;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
 import dev.seedlog.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
@@ -85,6 +87,37 @@ public final class ConfigCalls {
             configs.forEach(config -> values.put(config.name(), config.value()));
             return values;
         });
+    }
+
+    /** The {@code min.insync.replicas} of topics, by name. A topic that does not exist is left out. */
+    public static AdminCall<Map<String, Integer>> minInSyncReplicas(List<String> topics) {
+        List<String> keys = List.of(TopicConfigKeys.MIN_INSYNC_REPLICAS.name());
+        List<DescribeConfigsResource> resources = topics.stream().map(topic -> DescribeConfigsResource.builder()
+                .resourceType(ConfigResource.topic(topic).type()).resourceName(topic).configurationKeys(keys).build())
+                .toList();
+        return new SimpleCall<>(Api.DESCRIBE_CONFIGS, SimpleCall.ANY,
+                version -> DescribeConfigsRequest.builder().resources(resources).build(),
+                (body, version) -> minInSyncReplicasIn(DescribeConfigsResponse.read(body, version)));
+    }
+
+    private static AdminCall.Response<Map<String, Integer>> minInSyncReplicasIn(DescribeConfigsResponse response) {
+        Map<String, Integer> values = new TreeMap<>();
+        for (DescribeConfigsResult result : response.results()) {
+            ErrorCode error = ErrorCode.forCode(result.errorCode());
+            if (error != ErrorCode.NONE && error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+                return new AdminCall.Response<>(error, error != ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                        ? result.errorMessage()
+                        : "the user may not describe the configuration of topic '" + result.resourceName() + "'", null);
+            }
+            for (DescribeConfigsResourceResult config : result.configs()) {
+                try {
+                    values.put(result.resourceName(), Integer.valueOf(String.valueOf(config.value()).strip()));
+                } catch (NumberFormatException e) {
+                    throw nothing("DescribeConfigs", config.name() + " of " + result.resourceName());
+                }
+            }
+        }
+        return AdminCall.Response.of(values);
     }
 
     /**

@@ -12,6 +12,9 @@ import dev.seedlog.wire.message.RemoveRaftVoterRequest;
 import dev.seedlog.wire.message.RemoveRaftVoterResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Admin calls about the metadata quorum (KIP-595, KIP-853). */
@@ -19,6 +22,8 @@ public final class QuorumCalls {
 
     private static final String TOPIC = "__cluster_metadata";
     private static final int TIMEOUT_MS = 30_000;
+    /** A leader holds a fetch for this long. It may note the time again when it responds, even to a dead voter. */
+    private static final long MAX_FETCH_WAIT_MS = 500;
 
     private QuorumCalls() {
     }
@@ -39,6 +44,23 @@ public final class QuorumCalls {
         public Quorum {
             voters = List.copyOf(voters);
             observers = List.copyOf(observers);
+        }
+
+        /** The time of this description by the leader's clock. */
+        public long nowMs() {
+            return voters.stream().mapToLong(Replica::lastFetchMs).max().orElse(0);
+        }
+
+        /**
+         * The leader, and the voters that have fetched since an earlier description by the same leader and have all
+         * that was committed then.
+         */
+        public Set<Integer> caughtUpSince(Quorum earlier) {
+            long minFetchMs = earlier.nowMs() + MAX_FETCH_WAIT_MS;
+            return voters.stream()
+                    .filter(voter -> voter.id() == leaderId
+                            || voter.lastFetchMs() > minFetchMs && voter.logEndOffset() >= earlier.highWatermark)
+                    .map(Replica::id).collect(Collectors.toCollection(TreeSet::new));
         }
     }
 

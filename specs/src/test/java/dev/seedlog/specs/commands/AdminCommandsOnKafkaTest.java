@@ -68,6 +68,7 @@ class AdminCommandsOnKafkaTest {
             awaitOutput("config get -t orders", "\"value\":\"3000000\",\"source\":\"broker\"");
             run("config unset --broker 1 message.max.bytes").succeeds();
             awaitOutput("status", "\"health\":\"healthy\",\"problems\":[]");
+            awaitOutput("broker can-stop 1", "\"can_stop\":true,\"cost\":[\"the quorum would lose its majority");
             awaitOutput("status", "\"active_controller\":1");
             awaitOutput("status", "\"lag\":0,\"software\":\"Kafka\"");
             for (String source : List.of("-b " + servers, "-c " + folder.resolve("server.properties"))) {

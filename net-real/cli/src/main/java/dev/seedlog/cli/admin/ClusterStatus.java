@@ -186,7 +186,7 @@ public final class ClusterStatus {
             problems.add("no active controller responds");
             return null;
         }
-        long askedMs = nowMsOf(described.get());
+        long askedMs = described.get().nowMs();
         QuorumCalls.Quorum quorum = awaitFetches(described.get(), askedMs);
         for (QuorumCalls.Replica voter : quorum.voters().stream()
                 .sorted(Comparator.comparingInt(QuorumCalls.Replica::id)).toList()) {
@@ -203,10 +203,6 @@ public final class ClusterStatus {
         return new Cell(quorum.leaderId() + " (epoch " + quorum.leaderEpoch() + ")", quorum.leaderId());
     }
 
-    private static long nowMsOf(QuorumCalls.Quorum quorum) {
-        return quorum.voters().stream().mapToLong(QuorumCalls.Replica::lastFetchMs).max().orElse(0);
-    }
-
     /**
      * Describes the quorum until each voter has fetched again or is silent for too long. One that has just stopped must
      * not pass for healthy, because a rolling restart would then stop the next one.
@@ -214,7 +210,7 @@ public final class ClusterStatus {
     private QuorumCalls.Quorum awaitFetches(QuorumCalls.Quorum first, long askedMs) {
         QuorumCalls.Quorum quorum = first;
         for (long waitedMs = 0; waitedMs < maxWait.toMillis(); waitedMs += FETCH_POLL_MS) {
-            long minMs = nowMsOf(quorum) - MAX_SILENCE.toMillis();
+            long minMs = quorum.nowMs() - MAX_SILENCE.toMillis();
             if (quorum.voters().stream().noneMatch(each -> each.lastFetchMs() >= minMs && each.lastFetchMs() < askedMs)
                     || !session.sleep(FETCH_POLL_MS)) {
                 break;

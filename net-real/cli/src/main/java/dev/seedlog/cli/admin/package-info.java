@@ -1,6 +1,7 @@
 /**
- * The commands {@code group}, {@code acl}, {@code user}, {@code config} and {@code status}. They send the admin calls
- * of {@code dev.seedlog.client} and print the results. {@code GroupCommand} and its like list their subcommands.
+ * The commands {@code group}, {@code acl}, {@code user}, {@code config}, {@code broker} and {@code status}. They send
+ * the admin calls of {@code dev.seedlog.client} and print the results. {@code GroupCommand} and its like list their
+ * subcommands.
  */
 @NullMarked
 package dev.seedlog.cli.admin;

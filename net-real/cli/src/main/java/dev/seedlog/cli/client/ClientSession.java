@@ -3,6 +3,7 @@ package dev.seedlog.cli.client;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.env.NetworkException;
 import dev.seedlog.env.NodeControl;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -100,8 +102,13 @@ public final class ClientSession implements AutoCloseable {
 
     /** Sends a call that may be repeated, with another time limit than {@code --timeout}, without waiting. */
     public <T> Pending<T> start(String action, AdminCall<T> call, Duration limit) {
+        return startTask(action, (clients, listener) -> clients.admin().call(call, limit.toNanos(), listener));
+    }
+
+    /** Starts a task on the event loop that may be repeated and ends as a call does, without waiting. */
+    public <T> Pending<T> startTask(String action, BiConsumer<SessionProgram, AdminListener<T>> task) {
         Pending<T> pending = new Pending<>(this, action, false);
-        execute(clients -> clients.admin().call(call, limit.toNanos(), pending.listener(clients)));
+        execute(clients -> task.accept(clients, pending.listener(clients)));
         return pending;
     }
 

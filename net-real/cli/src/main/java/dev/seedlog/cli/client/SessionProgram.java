@@ -70,7 +70,7 @@ public final class SessionProgram implements ShardProgram {
         }
     }
 
-    AdminClient admin() {
+    public AdminClient admin() {
         return admin;
     }
 
