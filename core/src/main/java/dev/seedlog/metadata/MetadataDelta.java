@@ -33,6 +33,7 @@ public final class MetadataDelta {
     private final SortedSet<Uuid> removedTopics = new TreeSet<>();
     private final SortedSet<ConfigResource> configs = new TreeSet<>();
     private final SortedSet<Integer> brokers = new TreeSet<>();
+    private final SortedSet<Integer> unfencedBrokers = new TreeSet<>();
     private final SecurityDelta security = new SecurityDelta();
 
     /** Starts without a change. */
@@ -49,6 +50,7 @@ public final class MetadataDelta {
         delta.compareTopics();
         delta.compare(before.configs().byResource(), after.configs().byResource(), delta.configs);
         delta.compare(before.cluster().brokers(), after.cluster().brokers(), delta.brokers);
+        delta.unfencedBrokers.addAll(after.cluster().brokers().keySet());
         return delta;
     }
 
@@ -75,6 +77,8 @@ public final class MetadataDelta {
             security.add(record);
         } else if (last.cluster() != after.cluster()) {
             touchBroker(record);
+            brokers.stream().filter(id -> !last.cluster().isActive(id) && after.cluster().isActive(id))
+                    .forEach(unfencedBrokers::add);
         } else if (last.topics() != after.topics()) {
             // Only ClearElrRecord remains, which may change any partition.
             compareTopics();
@@ -170,5 +174,10 @@ public final class MetadataDelta {
     /** Brokers that were registered, changed or unregistered. */
     public SortedSet<Integer> brokers() {
         return Collections.unmodifiableSortedSet(brokers);
+    }
+
+    /** Whether a broker may have been unfenced. It can be active in both images, and have been fenced in between. */
+    public boolean mayHaveUnfenced(int brokerId) {
+        return unfencedBrokers.contains(brokerId);
     }
 }

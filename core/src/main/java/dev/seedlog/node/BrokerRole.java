@@ -52,6 +52,7 @@ final class BrokerRole {
     private final ReplicaGateway gateway;
     private final CompletionCounter loading;
     private final DataPlane data;
+    private final CatchUp catchUp = new CatchUp();
     /** Null until the logs are recovered, like the lifecycle. */
     private @Nullable ShardServing serving;
     private @Nullable BrokerLifecycle lifecycle;
@@ -154,6 +155,9 @@ final class BrokerRole {
         reportCordonedDirectories();
         requireServing().onMetadata(delta);
         node.workers().onMetadata(image, delta, quorum.appliedOffset());
+        if (delta.mayHaveUnfenced(config.nodeId())) {
+            catchUp.restart();
+        }
         noteFencing(!image.cluster().isActive(config.nodeId()));
         limitConnections(image);
     }
@@ -269,9 +273,11 @@ final class BrokerRole {
         }
     }
 
-    /** Whether the broker serves its clients and is not fenced. */
+    /** Whether the broker serves its clients, is not fenced, and has rejoined its ISRs. */
     boolean isReady() {
-        return serves && !stopping && quorum.image().cluster().isActive(config.nodeId());
+        BrokerImage self = registered();
+        return serves && !stopping && self != null && self.isActive()
+                && catchUp.isComplete(quorum.image(), self, !node.directories().offline().isEmpty());
     }
 
     /** The epoch of the registration; -1 without one. */

@@ -151,9 +151,14 @@ final class ControllerRole {
         counts.report(report, "controller-connections");
     }
 
-    /** Whether the controller follows or leads the metadata log. */
+    /** Whether the controller follows or leads the metadata log, and has caught up. */
     boolean isReady() {
-        return registration != null && requireNonNull(quorum).leaderId() >= 0;
+        return isCaughtUp() && requireNonNull(quorum).leaderId() >= 0;
+    }
+
+    /** Whether the controller has all that was committed at its start, and may vote. */
+    boolean isCaughtUp() {
+        return quorum != null && quorum.isCaughtUp();
     }
 
     void endTurn() {

@@ -248,8 +248,11 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public boolean isReady() {
-        return config.has(ProcessRole.BROKER) ? broker.isPresent() && broker.get().isReady()
-                : controller.isPresent() && controller.get().isReady();
+        if (!config.has(ProcessRole.BROKER)) {
+            return controller.map(ControllerRole::isReady).orElse(false);
+        }
+        // A broker serves its clients during an election, so it needs no leader of the quorum.
+        return broker.map(BrokerRole::isReady).orElse(false) && controller.map(ControllerRole::isCaughtUp).orElse(true);
     }
 
     @Override

@@ -171,6 +171,11 @@ public final class MetadataQuorum implements ControllerLocation {
         return driver.leads();
     }
 
+    /** Whether this node has all that was committed when it started, and its log needs no repair. */
+    public boolean isCaughtUp() {
+        return driver.caughtUp() && !driver.isUnderRepair();
+    }
+
     /** Whether this node is the active controller, which has applied everything that earlier ones have committed. */
     public boolean isActive() {
         return controller.isPresent() && controller.get().isActive();

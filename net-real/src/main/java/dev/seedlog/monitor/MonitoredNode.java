@@ -9,7 +9,7 @@ public interface MonitoredNode {
     /** The metrics of the node; null if an event loop does not respond within the time. */
     @Nullable MetricReport report(long timeoutMs);
 
-    /** Whether the node serves its clients: a broker is not fenced, or a controller follows the metadata log. */
+    /** Whether the node serves and has caught up: a broker with its ISRs, a controller with the metadata log. */
     boolean isReady(long timeoutMs);
 
     /** Whether no event loop has stood still for this long. */

@@ -183,7 +183,7 @@ public final class RealNode implements AutoCloseable {
     }
 
     /**
-     * Whether the node serves its clients; from any other thread.
+     * Whether the node serves and has caught up; from any other thread.
      *
      * @param timeoutMs the longest time to wait for the first shard; then it is false
      */

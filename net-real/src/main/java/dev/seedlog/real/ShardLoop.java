@@ -110,7 +110,7 @@ final class ShardLoop {
         return ask(this::ownReport);
     }
 
-    /** Asks whether the node serves its clients; from any thread. */
+    /** Asks whether the node serves and has caught up; from any thread. */
     CompletableFuture<Boolean> isReady() {
         return ask(() -> program.isReady());
     }

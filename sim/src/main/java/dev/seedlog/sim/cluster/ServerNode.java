@@ -309,6 +309,11 @@ public final class ServerNode {
         return metadata.appliedBy(id());
     }
 
+    /** Whether its last process would pass a readiness probe. Only the first shard knows. */
+    public boolean isReady() {
+        return shards.stream().anyMatch(ShardProgram::isReady);
+    }
+
     /** The metrics of all shards of its last process. */
     public MetricReport metricReport() {
         MetricReport all = new MetricReport();

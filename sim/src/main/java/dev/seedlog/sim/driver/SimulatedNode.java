@@ -119,6 +119,11 @@ public final class SimulatedNode implements ClusterNode {
         return machine().running();
     }
 
+    /** Whether {@code /readyz} would succeed: the node serves and has caught up. */
+    public boolean isReady() {
+        return isResponsive() && server.isReady();
+    }
+
     boolean isResponsive() {
         return isRunning() && !machine().paused();
     }
