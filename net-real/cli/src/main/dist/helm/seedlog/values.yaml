@@ -7,7 +7,7 @@ image:
 
 # The nodes that are broker and controller: 1, 3 or 5. Their number cannot change after the installation.
 voters: 3
-# Further brokers, with ids from 100. Move their partitions away before you lower this number.
+# Further brokers, whose ids follow those of the voters. Move their partitions away before you lower this number.
 brokers: 0
 
 # By default derived from the namespace and the name of the release. It cannot change either.

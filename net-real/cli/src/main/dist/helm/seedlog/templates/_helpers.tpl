@@ -13,7 +13,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- if not (has (int .Values.voters) (list 1 3 5)) }}{{ fail "voters must be 1, 3 or 5" }}{{ end -}}
 {{- $voters := list }}
 {{- range $id := until (int .Values.voters) }}
-{{- $voters = append $voters (printf "%d@%s-voter-%d.%s:9093" $id $.Release.Name $id (include "seedlog.domain" $)) }}
+{{- $voters = append $voters (printf "%d@%s-%d.%s:9093" $id $.Release.Name $id (include "seedlog.domain" $)) }}
 {{- end }}
 {{- $replicas := min 3 .Values.voters }}
 {{- $protocol := ternary "PLAINTEXT" "SSL" (empty .Values.tls.secretName) }}

@@ -1,45 +1,36 @@
-{{- range $kind, $count := dict "voter" .Values.voters "broker" .Values.brokers }}
-{{- if int $count }}
----
+# One StatefulSet has all nodes, because Kubernetes would update several at the same time.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ $.Release.Name }}-{{ $kind }}
-  labels: {{- include "seedlog.labels" $ | nindent 4 }}
+  name: {{ .Release.Name }}
+  labels: {{- include "seedlog.labels" . | nindent 4 }}
 spec:
-  serviceName: {{ $.Release.Name }}-nodes
-  replicas: {{ $count }}
-  {{- if eq $kind "broker" }}
-  ordinals: {start: 100}
-  {{- end }}
+  serviceName: {{ .Release.Name }}-nodes
+  replicas: {{ add .Values.voters .Values.brokers }}
   # No voter of a new cluster is ready before all of them run.
   podManagementPolicy: Parallel
-  # A restarted broker gets time to catch up before an update stops the next one.
-  minReadySeconds: 30
   selector:
-    matchLabels: {{- include "seedlog.labels" $ | nindent 6 }}
-      app.kubernetes.io/component: {{ $kind }}
+    matchLabels: {{- include "seedlog.labels" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "seedlog.labels" $ | nindent 8 }}
-        app.kubernetes.io/component: {{ $kind }}
+      labels: {{- include "seedlog.labels" . | nindent 8 }}
       annotations:
-        checksum/config: {{ include "seedlog.properties" (list $ $kind) | sha256sum }}
+        checksum/config: {{ include (print .Template.BasePath "/config.yaml") . | sha256sum }}
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 120
-      imagePullSecrets: {{ toJson $.Values.image.pullSecrets }}
-      nodeSelector: {{ toJson $.Values.nodeSelector }}
-      tolerations: {{ toJson $.Values.tolerations }}
+      imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
+      nodeSelector: {{ toJson .Values.nodeSelector }}
+      tolerations: {{ toJson .Values.tolerations }}
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {{- include "seedlog.labels" $ | nindent 14 }}
+            matchLabels: {{- include "seedlog.labels" . | nindent 14 }}
       securityContext:
         runAsNonRoot: true
         fsGroup: 1000
@@ -47,7 +38,8 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: seedlog
-          image: {{ $.Values.image.repository }}:{{ $.Values.image.tag | default $.Chart.AppVersion }}
+          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+          command: [bash, /mnt/shared/config/run]
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -57,7 +49,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: POD_INDEX
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
-            {{- range $.Values.env }}
+            {{- range .Values.env }}
             - {{ toJson . }}
             {{- end }}
           ports:
@@ -71,23 +63,22 @@ spec:
             httpGet: {path: /healthz, port: metrics}
             timeoutSeconds: 5
             failureThreshold: 6
+          # A node is ready when it has caught up. An update and the disruption budget wait for that.
           readinessProbe:
             httpGet: {path: /readyz, port: metrics}
             periodSeconds: 5
             timeoutSeconds: 5
-          resources: {{ toJson $.Values.resources }}
+          resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/kafka/data}
             - {name: config, mountPath: /mnt/shared/config, readOnly: true}
-            {{- if $.Values.tls.secretName }}
+            {{- if .Values.tls.secretName }}
             - {name: tls, mountPath: /etc/kafka/secrets, readOnly: true}
             {{- end }}
       volumes:
         - name: config
-          configMap:
-            name: {{ $.Release.Name }}
-            items: [{key: {{ $kind }}.properties, path: server.properties}]
-        {{- with $.Values.tls.secretName }}
+          configMap: {name: {{ .Release.Name }}}
+        {{- with .Values.tls.secretName }}
         - name: tls
           secret: {secretName: {{ . }}, defaultMode: 0440}
         {{- end }}
@@ -96,10 +87,8 @@ spec:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with $.Values.storage.className }}
+        {{- with .Values.storage.className }}
         storageClassName: {{ . }}
         {{- end }}
         resources:
-          requests: {storage: {{ $.Values.storage.size }}}
-{{- end }}
-{{- end }}
+          requests: {storage: {{ .Values.storage.size }}}

@@ -9,7 +9,7 @@ spec:
   ports:
     - {name: client, port: 9092}
 ---
-# The names of the pods. Voters must find each other before they are ready.
+# The names of the pods. Voters must find each other before they are ready, and clients reach a broker that catches up.
 apiVersion: v1
 kind: Service
 metadata:
