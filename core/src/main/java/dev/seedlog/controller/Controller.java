@@ -3,6 +3,20 @@ package dev.seedlog.controller;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.controller.budget.MetadataBudget;
+import dev.seedlog.controller.budget.MetadataUsage;
+import dev.seedlog.controller.budget.MutationQuotas;
+import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.ControllerSettings;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.call.DelegationTokenSettings;
+import dev.seedlog.controller.call.DelegationTokens;
+import dev.seedlog.controller.node.BrokerHeartbeatHandler;
+import dev.seedlog.controller.node.EarlyFencing;
+import dev.seedlog.controller.partition.LeadershipChanges;
+import dev.seedlog.controller.placement.ReplicaRoom;
+import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.Command;
 import dev.seedlog.machine.Decision;
@@ -85,7 +99,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     public <Q extends WireMessage, A extends WireMessage> Command<MetadataRecord, A> command(
             ControllerCall<Q, A> call, Q request, short version) {
         RequestContext context = call.client();
-        Command<MetadataRecord, A> command = at -> call.decide(new CallContext(this, at, context, version), request);
+        Command<MetadataRecord, A> command = call.command(this, request, version);
         return context == null || isAdministrator.test(context.client()) ? command
                 : command.by(context.client().user());
     }
@@ -301,7 +315,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
 
     @Override
     public ReplicaRoom replicaRoom() {
-        return budget.replicaRoom(image, usage);
+        return new ReplicaRoom(broker -> budget.maxReplicas(broker, image), usage);
     }
 
     @Override

@@ -1,7 +1,7 @@
 /**
  * The controller. Each API has a handler class that turns a request and the latest image into records and a response.
- * Its {@link dev.seedlog.controller.ControllerCall} is what brokers forward and the controller decides. Begin with
- * {@link dev.seedlog.controller.Controller}, which has the image and the broker sessions.
+ * The handlers are in the packages of their subjects: {@code node}, {@code topic}, {@code partition}, {@code config}
+ * and {@code security}. Begin with {@link dev.seedlog.controller.Controller}, which has the image and the timers.
  */
 @NullMarked
 package dev.seedlog.controller;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;

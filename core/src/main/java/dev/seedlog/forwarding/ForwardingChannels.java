@@ -1,6 +1,6 @@
 package dev.seedlog.forwarding;
 
-import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.machine.Reply;
 import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;

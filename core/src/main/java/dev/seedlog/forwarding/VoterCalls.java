@@ -1,7 +1,7 @@
 package dev.seedlog.forwarding;
 
-import dev.seedlog.controller.CallContext;
-import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.call.CallContext;
+import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.MetadataRecord;

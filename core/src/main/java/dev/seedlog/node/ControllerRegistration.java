@@ -2,7 +2,7 @@ package dev.seedlog.node;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.controller.NodeRegistrationHandler;
+import dev.seedlog.controller.node.NodeRegistrationHandler;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;

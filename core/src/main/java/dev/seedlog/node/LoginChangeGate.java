@@ -1,8 +1,8 @@
 package dev.seedlog.node;
 
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.controller.ConfigOperation;
-import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.config.ConfigOperation;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;

@@ -7,7 +7,7 @@ import dev.seedlog.base.config.EnforcedSettings;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
 import dev.seedlog.base.config.TopicConfig;
-import dev.seedlog.controller.MetadataBudget;
+import dev.seedlog.controller.budget.MetadataBudget;
 import dev.seedlog.env.Disk;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.log.file.LogFileNames;

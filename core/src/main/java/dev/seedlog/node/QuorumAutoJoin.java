@@ -3,7 +3,7 @@ package dev.seedlog.node;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.RepeatedEvents;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;

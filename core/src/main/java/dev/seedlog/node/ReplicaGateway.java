@@ -1,8 +1,8 @@
 package dev.seedlog.node;
 
-import dev.seedlog.controller.AllocateProducerIdsHandler;
-import dev.seedlog.controller.AlterPartitionHandler;
-import dev.seedlog.controller.AssignReplicasToDirsHandler;
+import dev.seedlog.controller.node.AllocateProducerIdsHandler;
+import dev.seedlog.controller.partition.AlterPartitionHandler;
+import dev.seedlog.controller.partition.AssignReplicasToDirsHandler;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;

@@ -1,7 +1,7 @@
 package dev.seedlog.quorum;
 
 import dev.seedlog.controller.Controller;
-import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;

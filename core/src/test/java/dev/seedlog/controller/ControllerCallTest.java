@@ -3,6 +3,8 @@ package dev.seedlog.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.controller.security.AlterUserScramCredentialsHandler;
+import dev.seedlog.controller.security.CreateDelegationTokenHandler;
 import dev.seedlog.wire.WireReader;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest;
 import dev.seedlog.wire.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;

@@ -3,6 +3,13 @@ package dev.seedlog.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.controller.budget.MetadataBudget;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.ControllerSettings;
+import dev.seedlog.controller.node.BrokerHeartbeatHandler;
+import dev.seedlog.controller.node.BrokerRegistrationHandler;
+import dev.seedlog.controller.partition.AssignReplicasToDirsHandler;
+import dev.seedlog.controller.topic.CreateTopicsHandler;
 import dev.seedlog.env.Faults;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.TimerQueue;
@@ -42,27 +49,27 @@ import java.util.List;
 import org.pcollections.TreePMap;
 
 /** An active controller on a log in memory, and the requests of brokers and admins to it. */
-final class ControllerFixture {
+public final class ControllerFixture {
 
-    static final int NODE_ID = 3000;
-    static final String CLUSTER = "test-cluster";
-    static final long SESSION_MS = 9_000;
+    public static final int NODE_ID = 3000;
+    public static final String CLUSTER = "test-cluster";
+    public static final long SESSION_MS = 9_000;
 
-    final FakeClock clock = new FakeClock();
-    final TimerQueue timers = new TimerQueue(clock);
-    final MemoryLog<MetadataRecord> log = new MemoryLog<>();
-    final Controller controller;
-    final MachineHost<MetadataRecord> host;
+    public final FakeClock clock = new FakeClock();
+    public final TimerQueue timers = new TimerQueue(clock);
+    public final MemoryLog<MetadataRecord> log = new MemoryLog<>();
+    public final Controller controller;
+    public final MachineHost<MetadataRecord> host;
 
-    ControllerFixture() {
+    public ControllerFixture() {
         this(TreePMap.empty(), true, 0);
     }
 
-    ControllerFixture(MetadataVersion version) {
+    public ControllerFixture(MetadataVersion version) {
         this(version, TreePMap.empty(), true, 0);
     }
 
-    ControllerFixture(TreePMap<String, Short> features, boolean deleteTopicEnable, long rebalanceMs) {
+    public ControllerFixture(TreePMap<String, Short> features, boolean deleteTopicEnable, long rebalanceMs) {
         this(MetadataVersion.LATEST, features, deleteTopicEnable, rebalanceMs);
     }
 
@@ -80,13 +87,13 @@ final class ControllerFixture {
         commit();
     }
 
-    static ControllerFixture withElr() {
+    public static ControllerFixture withElr() {
         return new ControllerFixture(TreePMap.<String, Short>empty()
                 .plus(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, (short) 1), true, 0);
     }
 
     /** Live brokers 0 to {@code count - 1}. */
-    ControllerFixture brokers(int count) {
+    public ControllerFixture brokers(int count) {
         for (int id = 0; id < count; id++) {
             start(id);
         }
@@ -94,17 +101,17 @@ final class ControllerFixture {
     }
 
     /** Registers a new process of a broker and unfences it. */
-    long start(int id) {
+    public long start(int id) {
         long epoch = register(id);
         heartbeat(id);
         return epoch;
     }
 
-    long register(int id) {
+    public long register(int id) {
         return respond(BrokerRegistrationHandler.CALL, registration(id, clock.nanoTime() + 1).build()).brokerEpoch();
     }
 
-    BrokerRegistrationRequest.Builder registration(int id, long incarnation) {
+    public BrokerRegistrationRequest.Builder registration(int id, long incarnation) {
         return BrokerRegistrationRequest.builder().brokerId(id).clusterId(CLUSTER)
                 .incarnationId(new Uuid(1_000 + id, incarnation)).logDirs(List.of(directory(id)))
                 .features(List.of(BrokerRegistrationRequest.Feature.builder().name(MetadataVersion.FEATURE)
@@ -115,28 +122,28 @@ final class ControllerFixture {
                         .port(9092).build()));
     }
 
-    static Uuid directory(int broker) {
+    public static Uuid directory(int broker) {
         return new Uuid(500, broker);
     }
 
-    BrokerHeartbeatResponse heartbeat(int id) {
+    public BrokerHeartbeatResponse heartbeat(int id) {
         return respond(BrokerHeartbeatHandler.CALL, beat(id).build());
     }
 
-    BrokerHeartbeatRequest.Builder beat(int id) {
+    public BrokerHeartbeatRequest.Builder beat(int id) {
         return BrokerHeartbeatRequest.builder().brokerId(id).brokerEpoch(image().cluster().broker(id).epoch())
                 .currentMetadataOffset(log.endOffset());
     }
 
     /** Advances the clock and runs the timers. */
-    void pass(long millis) {
+    public void pass(long millis) {
         clock.advanceMillis(millis);
         timers.expire();
         commit();
     }
 
     /** Advances the clock while these brokers send heartbeats every two seconds. */
-    void passWhileAlive(long millis, int... alive) {
+    public void passWhileAlive(long millis, int... alive) {
         for (long left = millis; left > 0; left -= 2_000) {
             pass(Math.min(left, 2_000));
             for (int id : alive) {
@@ -145,22 +152,22 @@ final class ControllerFixture {
         }
     }
 
-    void commit() {
+    public void commit() {
         log.commitAll();
         host.highWatermarkMoved();
     }
 
-    MetadataImage image() {
+    public MetadataImage image() {
         return controller.image();
     }
 
     /** Reports the directory of a broker's replica. */
-    ErrorCode assign(int broker, Uuid directory, Uuid topicId, int partition) {
+    public ErrorCode assign(int broker, Uuid directory, Uuid topicId, int partition) {
         return error(respond(AssignReplicasToDirsHandler.CALL, assignment(broker, directory, topicId, partition))
                 .directories().get(0).topics().get(0).partitions().get(0).errorCode());
     }
 
-    AssignReplicasToDirsRequest assignment(int broker, Uuid directory, Uuid topicId, int partition) {
+    public AssignReplicasToDirsRequest assignment(int broker, Uuid directory, Uuid topicId, int partition) {
         return AssignReplicasToDirsRequest.builder().brokerId(broker)
                 .brokerEpoch(image().cluster().broker(broker).epoch())
                 .directories(List.of(DirectoryData.builder().id(directory).topics(List.of(TopicData.builder()
@@ -170,37 +177,37 @@ final class ControllerFixture {
                 .build();
     }
 
-    PartitionImage partition(String topic, int id) {
+    public PartitionImage partition(String topic, int id) {
         return image().topics().topic(topic).partition(id);
     }
 
-    <Q extends WireMessage, A extends WireMessage> Command<MetadataRecord, A> command(ControllerCall<Q, A> call,
+    public <Q extends WireMessage, A extends WireMessage> Command<MetadataRecord, A> command(ControllerCall<Q, A> call,
             Q request, short version) {
         return controller.command(call, request, version);
     }
 
     /** Handles a request in the latest version. */
-    <Q extends WireMessage, A extends WireMessage> A respond(ControllerCall<Q, A> call, Q request) {
+    public <Q extends WireMessage, A extends WireMessage> A respond(ControllerCall<Q, A> call, Q request) {
         return respond(command(call, request, call.api().highestVersion()));
     }
 
-    <Q extends WireMessage> Rejection rejection(ControllerCall<Q, ?> call, Q request) {
+    public <Q extends WireMessage> Rejection rejection(ControllerCall<Q, ?> call, Q request) {
         return rejection(command(call, request, call.api().highestVersion()));
     }
 
-    <Q extends WireMessage, A extends WireMessage> Recorder<A> submit(ControllerCall<Q, A> call, Q request) {
+    public <Q extends WireMessage, A extends WireMessage> Recorder<A> submit(ControllerCall<Q, A> call, Q request) {
         return submit(command(call, request, call.api().highestVersion()));
     }
 
     /** Returns the response after the commit. Checks that the log has the same state as the controller. */
-    <A> A respond(Command<MetadataRecord, A> command) {
+    public <A> A respond(Command<MetadataRecord, A> command) {
         Recorder<A> reply = submit(command);
         commit();
         verify();
         return reply.response();
     }
 
-    Rejection rejection(Command<MetadataRecord, ?> command) {
+    public Rejection rejection(Command<MetadataRecord, ?> command) {
         long before = log.endOffset();
         Rejection rejection = rejected(command);
         assertEquals(before, log.endOffset(), "a rejected command writes no records");
@@ -213,7 +220,7 @@ final class ControllerFixture {
         return reply.rejection();
     }
 
-    <A> Recorder<A> submit(Command<MetadataRecord, A> command) {
+    public <A> Recorder<A> submit(Command<MetadataRecord, A> command) {
         Recorder<A> reply = new Recorder<>();
         host.submit(command, clock.nanoTime() + 30_000_000_000L, reply);
         return reply;
@@ -227,21 +234,21 @@ final class ControllerFixture {
                 "the image after a snapshot");
     }
 
-    CreateTopicsResponse create(CreatableTopic... topics) {
+    public CreateTopicsResponse create(CreatableTopic... topics) {
         return respond(CreateTopicsHandler.CALL, CreateTopicsRequest.builder().topics(List.of(topics)).build());
     }
 
     /** Requests one topic and returns its result. */
-    CreatableTopicResult createOne(CreatableTopic.Builder topic) {
+    public CreatableTopicResult createOne(CreatableTopic.Builder topic) {
         return create(topic.build()).topics().get(0);
     }
 
-    static CreatableTopic.Builder topic(String name, int partitions, int replicas) {
+    public static CreatableTopic.Builder topic(String name, int partitions, int replicas) {
         return CreatableTopic.builder().name(name).numPartitions(partitions).replicationFactor((short) replicas);
     }
 
     /** A topic whose partitions are on these brokers. */
-    static CreatableTopic.Builder assigned(String name, int[]... brokers) {
+    public static CreatableTopic.Builder assigned(String name, int[]... brokers) {
         List<CreatableReplicaAssignment> assignments = new ArrayList<>();
         for (int[] ofPartition : brokers) {
             assignments.add(CreatableReplicaAssignment.builder().partitionIndex(assignments.size())
@@ -250,11 +257,11 @@ final class ControllerFixture {
         return topic(name, -1, -1).assignments(assignments);
     }
 
-    static int[] on(int... brokers) {
+    public static int[] on(int... brokers) {
         return brokers;
     }
 
-    static ErrorCode error(short code) {
+    public static ErrorCode error(short code) {
         return ErrorCode.forCode(code);
     }
 }

@@ -4,6 +4,11 @@ import static dev.seedlog.controller.ControllerFixture.error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.controller.config.AlterConfigsHandler;
+import dev.seedlog.controller.node.BrokerHeartbeatHandler;
+import dev.seedlog.controller.node.BrokerRegistrationHandler;
+import dev.seedlog.controller.topic.CreatePartitionsHandler;
+import dev.seedlog.controller.topic.DeleteTopicsHandler;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ConfigResource;

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.controller.node.AllocateProducerIdsHandler;
+import dev.seedlog.controller.node.NodeRegistrationHandler;
+import dev.seedlog.controller.topic.CreateTopicsHandler;
 import dev.seedlog.machine.Recorder;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;

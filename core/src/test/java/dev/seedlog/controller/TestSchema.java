@@ -1,5 +1,6 @@
 package dev.seedlog.controller;
 
+import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;

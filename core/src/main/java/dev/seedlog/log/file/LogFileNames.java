@@ -2,7 +2,7 @@ package dev.seedlog.log.file;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.TopicNames;
+import dev.seedlog.controller.call.TopicNames;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.controller.ClientCall;
-import dev.seedlog.controller.ControllerCall;
+import dev.seedlog.controller.call.ClientCall;
+import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.RequestHandler;

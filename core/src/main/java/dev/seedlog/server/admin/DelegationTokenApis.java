@@ -1,9 +1,9 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.controller.ControllerCall;
-import dev.seedlog.controller.CreateDelegationTokenHandler;
-import dev.seedlog.controller.ExpireDelegationTokenHandler;
-import dev.seedlog.controller.RenewDelegationTokenHandler;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.security.CreateDelegationTokenHandler;
+import dev.seedlog.controller.security.ExpireDelegationTokenHandler;
+import dev.seedlog.controller.security.RenewDelegationTokenHandler;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.request.RequestHandler;
 import dev.seedlog.server.pipeline.ApiRow;

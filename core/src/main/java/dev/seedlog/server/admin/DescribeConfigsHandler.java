@@ -1,7 +1,7 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.NodeConfig;
-import dev.seedlog.controller.TopicNames;
+import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;

@@ -2,7 +2,7 @@ package dev.seedlog.server.admin;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.TopicNames;
+import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.env.Clock;
 import dev.seedlog.quorum.MetadataQuorum;
 import dev.seedlog.raft.Endpoints;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.controller.TopicNames;
+import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.metadata.InternalTopics;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataView;

@@ -2,9 +2,9 @@ package dev.seedlog.server.admin;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.controller.ControllerCall;
-import dev.seedlog.controller.CreatePartitionsHandler;
-import dev.seedlog.controller.CreateTopicsHandler;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.topic.CreatePartitionsHandler;
+import dev.seedlog.controller.topic.CreateTopicsHandler;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.InternalTopics;

@@ -1,12 +1,12 @@
 package dev.seedlog.server.admin;
 
-import dev.seedlog.controller.AllocateProducerIdsHandler;
-import dev.seedlog.controller.AlterPartitionHandler;
-import dev.seedlog.controller.AssignReplicasToDirsHandler;
-import dev.seedlog.controller.BrokerHeartbeatHandler;
-import dev.seedlog.controller.BrokerRegistrationHandler;
-import dev.seedlog.controller.ControllerCall;
-import dev.seedlog.controller.NodeRegistrationHandler;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.node.AllocateProducerIdsHandler;
+import dev.seedlog.controller.node.BrokerHeartbeatHandler;
+import dev.seedlog.controller.node.BrokerRegistrationHandler;
+import dev.seedlog.controller.node.NodeRegistrationHandler;
+import dev.seedlog.controller.partition.AlterPartitionHandler;
+import dev.seedlog.controller.partition.AssignReplicasToDirsHandler;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.metadata.ResourceType;

@@ -1,8 +1,8 @@
 package dev.seedlog.server.admin;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.controller.ClientCall;
-import dev.seedlog.controller.CreateTopicsHandler;
+import dev.seedlog.controller.call.ClientCall;
+import dev.seedlog.controller.topic.CreateTopicsHandler;
 import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import dev.seedlog.forwarding.ControllerGateway;

@@ -6,7 +6,7 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.base.config.ConfigType;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;
-import dev.seedlog.controller.ConfigSchema;
+import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigSource;

@@ -1,6 +1,6 @@
 package dev.seedlog.server.group;
 
-import dev.seedlog.controller.TopicNames;
+import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.coordinator.CoordinatorRuntime;
 import dev.seedlog.group.ClientIdentity;
 import dev.seedlog.group.DynamicGroupConfig;

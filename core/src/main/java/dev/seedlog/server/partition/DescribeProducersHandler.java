@@ -3,7 +3,7 @@ package dev.seedlog.server.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.TopicNames;
+import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.log.producer.ProducerEntry;
 import dev.seedlog.metadata.AclOperation;
 import dev.seedlog.replica.PartitionLookup;

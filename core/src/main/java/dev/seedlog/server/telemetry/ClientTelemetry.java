@@ -3,7 +3,7 @@ package dev.seedlog.server.telemetry;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.controller.RandomUuids;
+import dev.seedlog.controller.call.RandomUuids;
 import dev.seedlog.env.Clock;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;

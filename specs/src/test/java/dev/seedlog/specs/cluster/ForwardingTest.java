@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.HostPort;
-import dev.seedlog.controller.ClientCall;
-import dev.seedlog.controller.ControllerCall;
-import dev.seedlog.controller.CreateTopicsHandler;
-import dev.seedlog.controller.NodeRegistrationHandler;
+import dev.seedlog.controller.call.ClientCall;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.node.NodeRegistrationHandler;
+import dev.seedlog.controller.topic.CreateTopicsHandler;
 import dev.seedlog.env.Probes;
 import dev.seedlog.env.RequestFailures;
 import dev.seedlog.env.contract.Script;

@@ -8,7 +8,7 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.StandaloneDefaults;
-import dev.seedlog.controller.ConfigOperation;
+import dev.seedlog.controller.config.ConfigOperation;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;

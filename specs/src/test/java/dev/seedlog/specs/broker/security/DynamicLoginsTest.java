@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.controller.ConfigOperation;
+import dev.seedlog.controller.config.ConfigOperation;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;

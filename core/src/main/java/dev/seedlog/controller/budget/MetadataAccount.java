@@ -1,0 +1,37 @@
+package dev.seedlog.controller.budget;
+
+/**
+ * A part of the metadata with a limit of its own. Users who may create topics or tokens cannot use up what
+ * administrators need, such as the room for an ACL that denies them.
+ *
+ * @param kind the kind, which determines the limit
+ * @param name the owner or the broker id; empty if the kind has a single account
+ */
+public record MetadataAccount(Kind kind, String name) implements Comparable<MetadataAccount> {
+    static final MetadataAccount TOPICS = new MetadataAccount(Kind.TOPICS, "");
+    static final MetadataAccount ADMIN = new MetadataAccount(Kind.ADMIN, "");
+    static final MetadataAccount TOKENS = new MetadataAccount(Kind.TOKENS, "");
+
+    /** The kinds of accounts. */
+    enum Kind {
+        /** The bytes of topics, partitions, and the configurations of topics and groups. */
+        TOPICS,
+        /** The bytes of all that needs a permission on the cluster: ACLs, quotas, credentials, other configurations. */
+        ADMIN,
+        /** The bytes of all delegation tokens. Their creation needs no ACL. */
+        TOKENS,
+        /** The bytes of the delegation tokens of one owner. */
+        OWNER_TOKENS,
+        /** The number of replicas on one broker. */
+        REPLICAS
+    }
+
+    public static MetadataAccount replicasOf(int broker) {
+        return new MetadataAccount(Kind.REPLICAS, Integer.toString(broker));
+    }
+
+    @Override
+    public int compareTo(MetadataAccount that) {
+        return kind != that.kind ? kind.compareTo(that.kind) : name.compareTo(that.name);
+    }
+}

@@ -1,0 +1,121 @@
+package dev.seedlog.controller.budget;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.Clock;
+import dev.seedlog.machine.StateBudget;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.InternalTopics;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.wire.metadata.TopicRecord;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The limits of the metadata, which every node keeps in its heap: one for each kind of {@link MetadataAccount}. */
+public final class MetadataBudget {
+    private static final int SHARES = 64;
+    private static final int TOPIC_SHARES = 32;
+    private static final int ADMIN_SHARES = 24;
+    private static final int TOKEN_SHARES = 8;
+    /** This part of the topics' bytes and of each broker's replicas is kept for administrators. */
+    private static final int RESERVED_PART = 16;
+
+    private final Map<MetadataAccount.Kind, StateBudget> budgets = new EnumMap<>(MetadataAccount.Kind.class);
+
+    /**
+     * Divides the limit among the accounts.
+     *
+     * @param maxBytes {@code seedlog.metadata.max.bytes}
+     * @param maxReplicas {@code seedlog.broker.max.replicas}, for brokers that announce no limit
+     */
+    public MetadataBudget(long maxBytes, long maxReplicas, Clock clock) {
+        long share = maxBytes / SHARES;
+        add(MetadataAccount.Kind.TOPICS, "topic-bytes", TOPIC_SHARES * share, clock);
+        add(MetadataAccount.Kind.ADMIN, "admin-bytes", ADMIN_SHARES * share, clock);
+        add(MetadataAccount.Kind.TOKENS, "token-bytes", TOKEN_SHARES * share, clock);
+        add(MetadataAccount.Kind.OWNER_TOKENS, "owner-token-bytes", share, clock);
+        budgets.put(MetadataAccount.Kind.REPLICAS, new StateBudget("broker-replicas",
+                BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS, () -> maxReplicas, clock));
+    }
+
+    private void add(MetadataAccount.Kind kind, String resource, long maxBytes, Clock clock) {
+        budgets.put(kind,
+                new StateBudget(resource, BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, () -> maxBytes, clock));
+    }
+
+    /**
+     * Admits the records of a decision. A record that shrinks an account makes no room for another one.
+     *
+     * @param isOfUser whether a client has asked that is no administrator
+     * @throws dev.seedlog.machine.RejectedException if an account would grow beyond its limit
+     */
+    public void admit(MetadataImage image, MetadataUsage usage, List<MetadataRecord> records, boolean isOfUser) {
+        if (createsOnlyInternalTopics(records)) {
+            return;
+        }
+        Map<MetadataAccount, Long> growth = new TreeMap<>();
+        for (MetadataRecord record : records) {
+            MetadataCharges.of(image, record)
+                    .forEach((account, charge) -> growth.merge(account, Math.max(0, charge), Long::sum));
+        }
+        growth.forEach((account, added) -> {
+            long limit = limitOf(account, image);
+            String reason = account.kind() == MetadataAccount.Kind.REPLICAS
+                    ? " This is the limit of broker " + account.name() + "." : "";
+            if (isOfUser
+                    && (account.equals(MetadataAccount.TOPICS) || account.kind() == MetadataAccount.Kind.REPLICAS)) {
+                reason += " Another " + limit / RESERVED_PART + " are kept for administrators.";
+                limit = withoutReserve(limit);
+            }
+            requireNonNull(budgets.get(account.kind())).admit(usage.of(account), limit, added, reason);
+        });
+    }
+
+    /** The part of a limit that clients get who are no administrators. */
+    public static long withoutReserve(long limit) {
+        return limit - limit / RESERVED_PART;
+    }
+
+    /** The number of replicas that a broker can hold. */
+    public long maxReplicas(int brokerId, MetadataImage image) {
+        return limitOf(MetadataAccount.replicasOf(brokerId), image);
+    }
+
+    private long limitOf(MetadataAccount account, MetadataImage image) {
+        long ofKind = requireNonNull(budgets.get(account.kind())).max();
+        BrokerImage broker = account.kind() == MetadataAccount.Kind.REPLICAS
+                ? image.cluster().broker(Integer.parseInt(account.name())) : null;
+        return broker == null ? ofKind : broker.maxReplicas().orElse(ofKind);
+    }
+
+    /** Brokers create these when they are first used. Groups and transactions must work in a full cluster. */
+    private static boolean createsOnlyInternalTopics(List<MetadataRecord> records) {
+        List<String> created = records.stream().filter(record -> record.value() instanceof TopicRecord)
+                .map(record -> ((TopicRecord) record.value()).name()).toList();
+        return !created.isEmpty() && created.stream().allMatch(InternalTopics::contains);
+    }
+
+    /** Reports the fullest account of each kind. */
+    public void report(MetricReport report, MetadataImage image, MetadataUsage usage) {
+        budgets.forEach((kind, budget) -> usage.byAccount().keySet().stream().filter(account -> account.kind() == kind)
+                .max(Comparator.comparingDouble(account -> (double) usage.of(account) / limitOf(account, image)))
+                .ifPresentOrElse(account -> budget.report(report, usage.of(account), limitOf(account, image)),
+                        () -> budget.report(report, 0, budget.max())));
+    }
+
+    /** The warnings for the accounts that an image exceeds. Only the replicas of this broker count. */
+    public List<String> excesses(MetadataImage image, int brokerId) {
+        MetadataUsage usage = MetadataUsage.ofImage(image);
+        return usage.byAccount().keySet().stream()
+                .filter(account -> account.kind() != MetadataAccount.Kind.REPLICAS
+                        || account.equals(MetadataAccount.replicasOf(brokerId)))
+                .flatMap(account -> requireNonNull(budgets.get(account.kind())).excess(usage.of(account)).stream())
+                .toList();
+    }
+}

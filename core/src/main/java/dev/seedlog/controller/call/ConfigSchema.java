@@ -1,0 +1,37 @@
+package dev.seedlog.controller.call;
+
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/** The configuration keys of topics, brokers, groups and client metrics, with their validation and defaults. */
+public interface ConfigSchema {
+
+    /**
+     * Validates all configurations of a resource.
+     *
+     * @param configs the current values of all resources
+     * @param resource a topic, broker, group or client metrics subscription
+     * @param after the new values
+     * @throws dev.seedlog.machine.RejectedException if a key or a value is invalid
+     */
+    void validate(ConfigsImage configs, ConfigResource resource, TreePMap<String, String> after);
+
+    /** Whether the key has a list, so that values can be appended. */
+    boolean isList(byte resourceType, String key);
+
+    /** The default value of a key. */
+    @Nullable String defaultValue(byte resourceType, String key);
+
+    /**
+     * The effective value of a topic's key: the topic's own, the dynamic value of this node or of all brokers, the
+     * value in this node's properties, or the default.
+     */
+    @Nullable String effectiveTopicValue(ConfigsImage configs, String topic, String key);
+
+    /** All configurations of a topic, sorted by name, for the response of CreateTopics. Sensitive values are null. */
+    List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs, TreePMap<String, String> ofTopic);
+}

@@ -1,0 +1,87 @@
+package dev.seedlog.controller.call;
+
+import dev.seedlog.machine.Command;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.request.RequestContext;
+import dev.seedlog.request.RequestReader;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to the active controller: its encoding, its decision and its response if it is rejected. The handler of
+ * each API has its call as a constant, which the row of the API names.
+ *
+ * @param <Q> the request
+ * @param <A> the response
+ */
+public abstract class ControllerCall<Q extends WireMessage, A extends WireMessage> {
+
+    private static final int TIMEOUT_MS = 30_000;
+
+    private final Api api;
+    private final RequestReader<Q> requests;
+    private final RequestReader<A> responses;
+
+    /** Creates the call of an API. */
+    protected ControllerCall(Api api, RequestReader<Q> requests, RequestReader<A> responses) {
+        this.api = api;
+        this.requests = requests;
+        this.responses = responses;
+    }
+
+    public final Api api() {
+        return api;
+    }
+
+    /** Reads the request. */
+    public final RequestReader<Q> requests() {
+        return requests;
+    }
+
+    /** The client's request; null if this node itself sends the request. */
+    public @Nullable RequestContext client() {
+        return null;
+    }
+
+    /** Reads the response. */
+    public final RequestReader<A> responses() {
+        return responses;
+    }
+
+    /** The command that decides a request on a controller. */
+    public final Command<MetadataRecord, A> command(ControllerState controller, Q request, short version) {
+        return at -> decide(new CallContext(controller, at, client(), version), request);
+    }
+
+    /**
+     * Decides a request on the active controller without changing its state.
+     *
+     * @throws dev.seedlog.machine.RejectedException if the whole request is rejected
+     */
+    protected abstract Decision<MetadataRecord, A> decide(CallContext call, Q request);
+
+    /** A node's own request, without the fields that a controller with only this version has no use for. */
+    public Q inVersion(Q request, short version) {
+        return request;
+    }
+
+    /** The response for a request that was rejected. */
+    public abstract A rejected(Q request, short version, Rejection rejection);
+
+    /** The response for a request that failed. */
+    public final A failed(Q request, short version, ErrorCode error) {
+        return rejected(request, version, new Rejection(error, error.message()));
+    }
+
+    /** The error code in a response; if each part has its own, the first one. */
+    public abstract short error(A response);
+
+    /** The client's timeout in a request. */
+    public int timeoutMs(Q request) {
+        return TIMEOUT_MS;
+    }
+}

@@ -1,0 +1,51 @@
+package dev.seedlog.controller.call;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
+
+/**
+ * The settings of the controller.
+ *
+ * @param clusterId the cluster id
+ * @param nodeId the id of this node
+ * @param defaultPartitions {@code num.partitions}
+ * @param defaultReplicationFactor {@code default.replication.factor}
+ * @param minInSyncReplicas {@code min.insync.replicas} of this node, for a new cluster
+ * @param deleteTopicEnable {@code delete.topic.enable}
+ * @param sessionTimeoutNanos {@code broker.session.timeout.ms}
+ * @param intervals the intervals of periodic tasks
+ */
+public record ControllerSettings(String clusterId, int nodeId, int defaultPartitions, short defaultReplicationFactor,
+        int minInSyncReplicas, boolean deleteTopicEnable, long sessionTimeoutNanos,
+        Intervals intervals) {
+
+    /**
+     * The intervals of periodic tasks; 0 disables a task.
+     *
+     * @param preferredElectionNanos elections of preferred leaders ({@code leader.imbalance.check.interval.seconds},
+     *     {@code auto.leader.rebalance.enable})
+     * @param uncleanElectionNanos elections for partitions without a leader ({@code
+     *     unclean.leader.election.interval.ms})
+     * @param noOpNanos NoOp records in an idle log ({@code metadata.max.idle.interval.ms})
+     */
+    public record Intervals(long preferredElectionNanos, long uncleanElectionNanos, long noOpNanos) {
+
+        /** There are no periodic tasks. */
+        public static final Intervals NONE = new Intervals(0, 0, 0);
+    }
+
+    /** The settings of a node's configuration. */
+    public static ControllerSettings of(String clusterId, int nodeId, Config config) {
+        long rebalanceNanos = config.getBoolean(BrokerConfigKeys.AUTO_LEADER_REBALANCE_ENABLE)
+                ? Nanos.ofSeconds(config.getLong(BrokerConfigKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS)) : 0;
+        return new ControllerSettings(clusterId, nodeId, config.getInt(BrokerConfigKeys.NUM_PARTITIONS),
+                (short) config.getInt(BrokerConfigKeys.DEFAULT_REPLICATION_FACTOR),
+                config.getInt(BrokerConfigKeys.MIN_INSYNC_REPLICAS),
+                config.getBoolean(BrokerConfigKeys.DELETE_TOPIC_ENABLE),
+                Nanos.ofMillis(config.getLong(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS)),
+                new Intervals(rebalanceNanos,
+                        Nanos.ofMillis(config.getLong(BrokerConfigKeys.UNCLEAN_LEADER_ELECTION_INTERVAL_MS)),
+                        Nanos.ofMillis(config.getLong(BrokerConfigKeys.METADATA_MAX_IDLE_INTERVAL_MS))));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.seedlog.controller.call;
+
+import dev.seedlog.controller.budget.MutationQuotas;
+import dev.seedlog.controller.placement.ReplicaRoom;
+import dev.seedlog.controller.session.BrokerSessions;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.SupportedFeatures;
+import java.util.List;
+
+/** The state and the settings of the controller, as the handlers of its APIs see them. */
+public interface ControllerState {
+
+    /** The latest image, which may contain uncommitted changes. */
+    MetadataImage image();
+
+    ControllerSettings settings();
+
+    ConfigSchema schema();
+
+    /** For topic ids and replica placement. */
+    RandomSource random();
+
+    SupportedFeatures supported();
+
+    /** The node ids of the voters besides this controller. */
+    List<Integer> otherVoters();
+
+    BrokerSessions sessions();
+
+    /** The offset of a broker's last registration; 0 if it has none. */
+    long registrationOffset(int brokerId);
+
+    MutationQuotas mutations();
+
+    /** The brokers' room in the latest image, for one request. */
+    ReplicaRoom replicaRoom();
+
+    DelegationTokens delegationTokens();
+}

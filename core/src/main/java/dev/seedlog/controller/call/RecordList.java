@@ -1,0 +1,47 @@
+package dev.seedlog.controller.call;
+
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.WireMessage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The records of one request. Their number is limited, because they must fit into one batch. */
+public final class RecordList {
+
+    /** The limit, as in Kafka. */
+    static final int MAX_RECORDS = 10_000;
+
+    private final List<MetadataRecord> records = new ArrayList<>();
+
+    public void add(MetadataRecord record) {
+        reserve(1);
+        records.add(record);
+    }
+
+    public void add(WireMessage value) {
+        add(MetadataRecord.of(value));
+    }
+
+    public void addAll(RecordList more) {
+        reserve(more.records.size());
+        records.addAll(more.records);
+    }
+
+    /** Rejects the request if {@code more} further records would exceed the limit. */
+    public void reserve(int more) {
+        if (more > MAX_RECORDS - records.size()) {
+            throw new RejectedException(ErrorCode.POLICY_VIOLATION, "The request needs more than " + MAX_RECORDS
+                    + " metadata records, which is more than one operation may write.");
+        }
+    }
+
+    boolean isEmpty() {
+        return records.isEmpty();
+    }
+
+    public List<MetadataRecord> list() {
+        return records;
+    }
+}

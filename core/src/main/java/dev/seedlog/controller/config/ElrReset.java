@@ -1,0 +1,85 @@
+package dev.seedlog.controller.config;
+
+import dev.seedlog.controller.call.RecordList;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.metadata.ClearElrRecord;
+import dev.seedlog.wire.metadata.PartitionChangeRecord;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Clears the eligible leader replicas after a change of {@code min.insync.replicas} (KIP-966), because a leader that
+ * can now commit alone has records that they lack. Partitions without a leader keep them: nothing was committed since,
+ * and without them only an unclean election would be possible. (Kafka clears them there, too.)
+ */
+final class ElrReset {
+
+    private final MetadataImage image;
+    private final RecordList records = new RecordList();
+
+    ElrReset(MetadataImage image) {
+        this.image = image;
+    }
+
+    /** Clears the replicas of a topic; null for all topics, after a change of the cluster's value. */
+    void minimumChanged(@Nullable String topic) {
+        boolean enabled = image.features().eligibleLeaderReplicasEnabled();
+        if (mustKeepSome(topic)) {
+            for (TopicImage each : image.topics().byId().values()) {
+                if (topic == null || each.name().equals(topic)) {
+                    forget(each);
+                }
+            }
+        } else if (enabled || anyEligible(topic)) {
+            records.add(ClearElrRecord.builder().topicName(topic == null ? "" : topic).build());
+        }
+    }
+
+    RecordList records() {
+        return records;
+    }
+
+    private boolean mustKeepSome(@Nullable String topic) {
+        return any(topic, true);
+    }
+
+    /** Such replicas may exist from a time when the feature was enabled. */
+    private boolean anyEligible(@Nullable String topic) {
+        return any(topic, false);
+    }
+
+    private boolean any(@Nullable String topic, boolean leaderless) {
+        for (TopicImage each : image.topics().byId().values()) {
+            if (topic == null || each.name().equals(topic)) {
+                for (Map.Entry<Integer, PartitionImage> partition : each.partitions().entrySet()) {
+                    if (hasEligible(partition.getValue()) && (!leaderless || isKept(partition.getValue()))) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private void forget(TopicImage topic) {
+        for (Map.Entry<Integer, PartitionImage> partition : topic.partitions().entrySet()) {
+            if (hasEligible(partition.getValue()) && !isKept(partition.getValue())) {
+                records.add(MetadataRecord.of(PartitionChangeRecord.builder().topicId(topic.id())
+                        .partitionId(partition.getKey()).eligibleLeaderReplicas(IntList.empty())
+                        .lastKnownElr(IntList.empty()).build(), image.metadataVersion().partitionRecordVersion()));
+            }
+        }
+    }
+
+    private static boolean hasEligible(PartitionImage partition) {
+        return !partition.elr().isEmpty() || !partition.lastKnownElr().isEmpty();
+    }
+
+    private static boolean isKept(PartitionImage partition) {
+        return partition.isr().isEmpty();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.seedlog.controller.config;
+
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.ConfigResource;
+import dev.seedlog.metadata.ConfigsImage;
+import dev.seedlog.metadata.ControllerImage;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.SupportedFeatures;
+import dev.seedlog.wire.ErrorCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * The rules of {@code seedlog.version}. At level 0, each node can go back to Kafka. Level 1 allows what Kafka cannot
+ * read, which is tiered topics, and keeps Kafka's nodes from joining.
+ */
+public final class SeedlogFeature {
+
+    private SeedlogFeature() {
+    }
+
+    /**
+     * Rejects the first tiered topic at level 0. A cluster that tiered before the feature existed may add more.
+     *
+     * @throws RejectedException with the command that raises the level
+     */
+    public static void requireForTiering(MetadataImage image, ConfigResource resource,
+            TreePMap<String, String> values) {
+        if (resource.type() == ConfigResource.TOPIC && image.features().level(SupportedFeatures.SEEDLOG) == 0
+                && ConfigsImage.isTiered(values) && !image.configs().hasTieredTopic()) {
+            throw new RejectedException(ErrorCode.INVALID_CONFIG, "A tiered topic closes the way back to Kafka and to"
+                    + " earlier releases, so it needs " + SupportedFeatures.SEEDLOG + "=1; raise it with"
+                    + " 'seedlog migrate finish'");
+        }
+    }
+
+    /**
+     * The reason why the level cannot be set, apart from the brokers; null if it can. Only voters count, because the
+     * registration of a removed controller stays for ever.
+     *
+     * @param otherVoters the voters besides the active controller
+     */
+    static @Nullable String problem(MetadataImage image, List<Integer> otherVoters, short level) {
+        if (level < image.features().level(SupportedFeatures.SEEDLOG)) {
+            return "it is never lowered, because Kafka fails on the record that has raised it";
+        }
+        for (int voter : level == 0 ? List.<Integer>of() : otherVoters) {
+            ControllerImage registered = image.cluster().controllers().get(voter);
+            if (registered == null || !registered.supported(SupportedFeatures.SEEDLOG).contains(level)) {
+                return "voter " + voter + " has not announced it; " + (image.metadataVersion()
+                        .hasControllerRegistration() ? "start that node with this release of Seedlog"
+                                : "first raise " + MetadataVersion.FEATURE + " to " + MetadataVersion.V3_7_IV0);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,235 @@
+package dev.seedlog.controller.node;
+
+import dev.seedlog.base.Invariant;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.SimpleControllerCall;
+import dev.seedlog.controller.partition.LeadershipChanges;
+import dev.seedlog.controller.session.BrokerEpochs;
+import dev.seedlog.controller.session.BrokerSession;
+import dev.seedlog.controller.session.BrokerSessions;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryEpochs;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.extension.DirectoryEpochsField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.message.BrokerHeartbeatRequest;
+import dev.seedlog.wire.message.BrokerHeartbeatResponse;
+import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Handles BrokerHeartbeat, versions 0 to 2 (KIP-631): extends the broker's session, fences and unfences it, and
+ * completes its controlled shutdown. A heartbeat without a change gets a response at once.
+ */
+public final class BrokerHeartbeatHandler {
+
+    /** The request as nodes send it to the active controller. */
+    public static final ControllerCall<BrokerHeartbeatRequest, BrokerHeartbeatResponse> CALL =
+            new SimpleControllerCall<>(Api.BROKER_HEARTBEAT, BrokerHeartbeatRequest::read,
+                    BrokerHeartbeatResponse::read,
+                    (call, request) -> new BrokerHeartbeatHandler(call.controller().image(),
+                            call.controller().schema(), call.controller().sessions())
+                            .decide(request, call.controller().registrationOffset(request.brokerId()), call.at()),
+                    rejection -> BrokerHeartbeatResponse.ofError(rejection.error()),
+                    BrokerHeartbeatResponse::errorCode) {
+                @Override
+                public BrokerHeartbeatRequest inVersion(BrokerHeartbeatRequest request, short version) {
+                    return version < CORDONS_VERSION ? request.toBuilder().cordonedLogDirs(null).build() : request;
+                }
+            };
+
+    private static final short CORDONS_VERSION = 2;
+    private static final int FENCE = 1;
+    private static final int UNFENCE = -1;
+
+    private final MetadataImage image;
+    private final BrokerSessions sessions;
+    private final LeadershipChanges changes;
+    private final List<MetadataRecord> records = new ArrayList<>();
+
+    public BrokerHeartbeatHandler(MetadataImage image, ConfigSchema schema, BrokerSessions sessions) {
+        this.image = image;
+        this.sessions = sessions;
+        this.changes = new LeadershipChanges(image, schema);
+    }
+
+    /**
+     * Decides on a heartbeat.
+     *
+     * @param registrationOffset the offset of the broker's registration
+     */
+    Decision<MetadataRecord, BrokerHeartbeatResponse> decide(BrokerHeartbeatRequest request, long registrationOffset,
+            DecisionPoint at) {
+        BrokerImage broker = BrokerEpochs.require(image.cluster(), request.brokerId(), request.brokerEpoch());
+        BrokerSession session = sessions.of(broker.id(), at.nowNanos());
+        BrokerState current = state(broker, session);
+        boolean caughtUp = request.currentMetadataOffset() >= registrationOffset;
+        BrokerState next = next(current, request, broker, session, caughtUp);
+        List<Uuid> lost = lostDirectories(request, broker);
+        if (next == BrokerState.UNFENCED && current != next && !lost.isEmpty()) {
+            // Removes the offline directory first, so that no replica in it is elected.
+            next = current;
+        }
+        Invariant.check(current.canBecome(next), "controller-broker-state", current + " cannot become " + next);
+        if (current != next) {
+            enter(next, broker);
+        }
+        session.touch(at.nowNanos(), request.currentMetadataOffset());
+        if (next == BrokerState.FENCED || next == BrokerState.SHUTDOWN_NOW) {
+            session.endShutdown();
+        } else if (next == BrokerState.CONTROLLED_SHUTDOWN) {
+            session.beginShutdown(at.nextOffset() + records.size() - 1);
+        }
+        if (!lost.isEmpty()) {
+            loseDirectories(broker, lost, next == current);
+        }
+        cordonDirectories(request, broker);
+        storeDirectoryEpochs(request, broker);
+        if (!records.isEmpty()) {
+            session.changedBefore(at.nextOffset() + records.size());
+        }
+        BrokerHeartbeatResponse response = BrokerHeartbeatResponse.builder()
+                .isCaughtUp(caughtUp)
+                .isFenced(next == BrokerState.FENCED || next == BrokerState.SHUTDOWN_NOW)
+                .shouldShutDown(next == BrokerState.SHUTDOWN_NOW)
+                .build();
+        boolean settled = records.isEmpty() && session.isSettled(at.highWatermark());
+        return settled ? Decision.immediate(response) : Decision.splittable(records, response);
+    }
+
+    /**
+     * Fences a dead broker, whose session has expired. One that is fenced already leaves the ISRs where it has
+     * remained.
+     */
+    public List<MetadataRecord> fenceBroker(BrokerImage broker, DecisionPoint at) {
+        if (broker.fenced()) {
+            records.addAll(changes.brokerGone(broker.id()));
+        }
+        enter(BrokerState.FENCED, broker);
+        BrokerSession session = sessions.of(broker.id(), at.nowNanos());
+        session.endShutdown();
+        if (records.isEmpty()) {
+            session.giveUp();
+        }
+        session.changedBefore(at.nextOffset() + records.size());
+        return records;
+    }
+
+    private static BrokerState state(BrokerImage broker, BrokerSession session) {
+        if (broker.fenced()) {
+            return BrokerState.FENCED;
+        }
+        return session.isShuttingDown() ? BrokerState.CONTROLLED_SHUTDOWN : BrokerState.UNFENCED;
+    }
+
+    private BrokerState next(BrokerState current, BrokerHeartbeatRequest request, BrokerImage broker,
+            BrokerSession session, boolean caughtUp) {
+        return switch (current) {
+            case FENCED -> {
+                // A broker in controlled shutdown can only serve again after a new registration.
+                boolean mayServe = !request.wantFence() && caughtUp && !broker.inControlledShutdown();
+                yield request.wantShutDown() ? BrokerState.SHUTDOWN_NOW
+                        : mayServe ? BrokerState.UNFENCED : BrokerState.FENCED;
+            }
+            case UNFENCED -> {
+                if (request.wantFence()) {
+                    yield request.wantShutDown() ? BrokerState.SHUTDOWN_NOW : BrokerState.FENCED;
+                }
+                if (!request.wantShutDown()) {
+                    yield BrokerState.UNFENCED;
+                }
+                yield leads(broker.id()) ? BrokerState.CONTROLLED_SHUTDOWN : BrokerState.SHUTDOWN_NOW;
+            }
+            // Other brokers must have read that they are the new leaders; otherwise clients would be redirected in
+            // circles.
+            case CONTROLLED_SHUTDOWN -> !leads(broker.id())
+                    && session.shutdownOffset() <= sessions.lowestActiveOffset(image.cluster())
+                            ? BrokerState.SHUTDOWN_NOW : BrokerState.CONTROLLED_SHUTDOWN;
+            case SHUTDOWN_NOW -> BrokerState.SHUTDOWN_NOW;
+        };
+    }
+
+    private void enter(BrokerState next, BrokerImage broker) {
+        switch (next) {
+            case UNFENCED -> {
+                records.add(MetadataRecord.of(change(broker).fenced((byte) UNFENCE).build(), 0));
+                records.addAll(changes.brokerLive(broker.id()));
+            }
+            case CONTROLLED_SHUTDOWN -> {
+                if (!broker.inControlledShutdown()) {
+                    records.add(MetadataRecord.of(change(broker).inControlledShutdown((byte) 1).build(), 1));
+                }
+                records.addAll(changes.brokerGone(broker.id()));
+            }
+            case FENCED, SHUTDOWN_NOW -> {
+                if (!broker.fenced()) {
+                    records.addAll(changes.brokerGone(broker.id()));
+                    records.add(MetadataRecord.of(change(broker).fenced((byte) FENCE).build(), 0));
+                }
+            }
+        }
+    }
+
+    private List<Uuid> lostDirectories(BrokerHeartbeatRequest request, BrokerImage broker) {
+        List<Uuid> lost = new ArrayList<>();
+        if (image.metadataVersion().hasDirectories()) {
+            lost.addAll(broker.logDirs());
+            lost.retainAll(request.offlineLogDirs());
+        }
+        return lost;
+    }
+
+    private void loseDirectories(BrokerImage broker, List<Uuid> lost, boolean stateStays) {
+        List<Uuid> online = new ArrayList<>(broker.logDirs());
+        online.removeAll(lost);
+        // If the state changes, the broker leaves every ISR anyway.
+        for (Uuid directory : stateStays ? lost : List.<Uuid>of()) {
+            records.addAll(changes.directoryOffline(broker.id(), directory));
+        }
+        // An empty list means "no change" in the record. A broker without directories stops by itself.
+        if (!online.isEmpty()) {
+            records.add(MetadataRecord.of(change(broker).logDirs(online).build(), 2));
+        }
+    }
+
+    private void cordonDirectories(BrokerHeartbeatRequest request, BrokerImage broker) {
+        if (image.metadataVersion().hasCordonedDirectories() && request.cordonedLogDirs() != null
+                && !request.cordonedLogDirs().equals(broker.cordonedLogDirs())) {
+            records.add(MetadataRecord.of(change(broker).cordonedLogDirs(request.cordonedLogDirs()).build(), 3));
+        }
+    }
+
+    private void storeDirectoryEpochs(BrokerHeartbeatRequest request, BrokerImage broker) {
+        DirectoryEpochs stored = broker.directoryEpochs();
+        DirectoryEpochs raised =
+                stored.raisedTo(DirectoryEpochs.from(DirectoryEpochsField.in(request)), broker.logDirs());
+        if (!raised.equals(stored)) {
+            records.add(MetadataRecord
+                    .of(change(broker).unknownTaggedFields(Extension.fields(raised.toField())).build(), 0));
+        }
+    }
+
+    private boolean leads(int broker) {
+        for (TopicImage topic : image.topics().byId().values()) {
+            for (PartitionImage partition : topic.partitions().values()) {
+                if (partition.leader() == broker) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static BrokerRegistrationChangeRecord.Builder change(BrokerImage broker) {
+        return BrokerRegistrationChangeRecord.builder().brokerId(broker.id()).brokerEpoch(broker.epoch());
+    }
+}

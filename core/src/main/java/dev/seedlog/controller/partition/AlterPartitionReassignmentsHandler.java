@@ -1,0 +1,252 @@
+package dev.seedlog.controller.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.controller.call.CallContext;
+import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.controller.call.ControllerCall;
+import dev.seedlog.controller.call.RecordList;
+import dev.seedlog.controller.call.SimpleControllerCall;
+import dev.seedlog.controller.placement.NewPartitions;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.wire.Api;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
+import dev.seedlog.wire.message.ListPartitionReassignmentsRequest;
+import dev.seedlog.wire.message.ListPartitionReassignmentsRequest.ListPartitionReassignmentsTopics;
+import dev.seedlog.wire.message.ListPartitionReassignmentsResponse;
+import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
+import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles AlterPartitionReassignments, versions 0 and 1, and ListPartitionReassignments (KIP-455). The new replicas are
+ * first added to the old ones. When enough replicas are in sync, the next ISR change removes the old ones ({@link
+ * PartitionChangeBuilder}). Each partition is reassigned or rejected on its own.
+ */
+public final class AlterPartitionReassignmentsHandler {
+
+    /** AlterPartitionReassignments as nodes send it to the active controller. */
+    public static final ControllerCall<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> CALL =
+            new Call();
+    /**
+     * ListPartitionReassignments as nodes send it to the active controller. Its timeout is ignored, because clients
+     * send 0.
+     */
+    public static final ControllerCall<ListPartitionReassignmentsRequest,
+            ListPartitionReassignmentsResponse> LIST_CALL =
+                    new SimpleControllerCall<>(Api.LIST_PARTITION_REASSIGNMENTS,
+                            ListPartitionReassignmentsRequest::read,
+                            ListPartitionReassignmentsResponse::read,
+                            (call, request) -> new AlterPartitionReassignmentsHandler(call.controller().image(),
+                                    call.controller().schema()).list(request),
+                            rejection -> ListPartitionReassignmentsResponse.builder()
+                                    .errorCode(rejection.error().code())
+                                    .errorMessage(rejection.message()).build(),
+                            ListPartitionReassignmentsResponse::errorCode);
+
+    private final MetadataImage image;
+    private final LeadershipChanges changes;
+    private final RecordList records = new RecordList();
+
+    AlterPartitionReassignmentsHandler(MetadataImage image, ConfigSchema schema) {
+        this.image = image;
+        this.changes = new LeadershipChanges(image, schema);
+    }
+
+    Decision<MetadataRecord, AlterPartitionReassignmentsResponse> decide(AlterPartitionReassignmentsRequest request) {
+        List<ReassignableTopicResponse> topics = new ArrayList<>();
+        for (ReassignableTopic asked : request.topics()) {
+            List<ReassignablePartitionResponse> partitions = new ArrayList<>();
+            for (ReassignablePartition partition : asked.partitions()) {
+                Rejection result = reassign(asked.name(), partition, request.allowReplicationFactorChange());
+                partitions.add(ReassignablePartitionResponse.builder().partitionIndex(partition.partitionIndex())
+                        .errorCode(result.error().code()).errorMessage(result.message()).build());
+            }
+            topics.add(ReassignableTopicResponse.builder().name(asked.name()).partitions(partitions).build());
+        }
+        return Decision.atomic(records.list(), AlterPartitionReassignmentsResponse.builder().errorMessage(null)
+                .allowReplicationFactorChange(request.allowReplicationFactorChange()).responses(topics).build());
+    }
+
+    private Rejection reassign(String name, ReassignablePartition asked, boolean mayChangeFactor) {
+        try {
+            TopicImage topic = image.topics().topic(name);
+            PartitionImage partition = topic == null ? null : topic.partition(asked.partitionIndex());
+            if (topic == null || partition == null) {
+                throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                        "There is no partition " + name + "-" + asked.partitionIndex() + ".");
+            }
+            MetadataRecord record =
+                    asked.replicas() == null ? cancel(topic, partition, asked.partitionIndex())
+                            : move(topic, partition, asked, mayChangeFactor);
+            if (record != null) {
+                records.add(record);
+            }
+            return Rejection.of(ErrorCode.NONE);
+        } catch (RejectedException e) {
+            if (e.rejection().error() == ErrorCode.POLICY_VIOLATION) {
+                // The limit applies to the whole request, not to this partition.
+                throw e;
+            }
+            return e.rejection();
+        }
+    }
+
+    private @Nullable MetadataRecord move(TopicImage topic, PartitionImage partition, ReassignablePartition asked,
+            boolean mayChangeFactor) {
+        IntList wanted = requireNonNull(asked.replicas());
+        NewPartitions.requireValid(image.cluster(), wanted, 0);
+        int factor = without(partition.replicas(), partition.assignment().removing()).size();
+        if (!mayChangeFactor && wanted.size() != factor) {
+            throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR,
+                    "The replication factor would change from "
+                            + factor + " to " + wanted.size() + ".");
+        }
+        List<Integer> removing = sorted(without(partition.replicas(), wanted));
+        // An earlier request's new replicas stay new, even if this one removes them, so a cancellation drops them.
+        List<Integer> added = without(wanted, partition.replicas());
+        added.addAll(partition.assignment().adding());
+        List<Integer> replicas = new ArrayList<>(wanted);
+        replicas.addAll(removing);
+        return changes.changer(topic, partition, image.cluster()::isActive)
+                .assignment(replicas, removing, sorted(added)).change(topic.id(), asked.partitionIndex());
+    }
+
+    /**
+     * Cancels a reassignment: restores the old replicas and removes the new ones. If no old replica is in the ISR, an
+     * online eligible one becomes the leader (KIP-966). Without one, this needs an unclean election: the new replicas
+     * may be the only ones with all records.
+     */
+    private @Nullable MetadataRecord cancel(TopicImage topic, PartitionImage partition, int id) {
+        List<Integer> adding = partition.assignment().adding();
+        if (!isMoving(partition)) {
+            throw new RejectedException(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment is in progress.");
+        }
+        List<Integer> replicas = without(partition.replicas(), adding);
+        List<Integer> isr = without(partition.isr(), adding);
+        boolean unclean = changes.election(topic, partition) == Election.UNCLEAN;
+        List<Integer> eligible = without(partition.elr(), adding);
+        IntPredicate mayLead = changes.inOnlineDirectory(partition, image.cluster()::isActive);
+        if (isr.isEmpty() && eligible.stream().noneMatch(mayLead::test)) {
+            if (!unclean || replicas.isEmpty()) {
+                throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The reassignment of " + topic.name()
+                        + "-" + id + " cannot be cancelled without an unclean leader election.");
+            }
+            isr = eligible.isEmpty() ? List.of(replicas.get(0)) : isr;
+        }
+        return changes.changer(topic, partition, image.cluster()::isActive)
+                .election(unclean ? Election.UNCLEAN : Election.ONLINE).isr(isr)
+                .assignment(replicas, List.of(), List.of()).change(topic.id(), id);
+    }
+
+    Decision<MetadataRecord, ListPartitionReassignmentsResponse> list(ListPartitionReassignmentsRequest request) {
+        List<OngoingTopicReassignment> topics = new ArrayList<>();
+        if (request.topics() == null) {
+            for (TopicImage topic : image.topics().byId().values()) {
+                List<Integer> all = new ArrayList<>();
+                for (Map.Entry<Integer, PartitionImage> partition : topic.partitions().entrySet()) {
+                    all.add(partition.getKey());
+                }
+                list(topic, all, topics);
+            }
+        } else {
+            for (ListPartitionReassignmentsTopics asked : request.topics()) {
+                TopicImage topic = image.topics().topic(asked.name());
+                if (topic != null) {
+                    list(topic, asked.partitionIndexes(), topics);
+                }
+            }
+        }
+        return Decision.read(ListPartitionReassignmentsResponse.builder().errorMessage(null).topics(topics).build());
+    }
+
+    private static void list(TopicImage topic, List<Integer> ids, List<OngoingTopicReassignment> topics) {
+        List<OngoingPartitionReassignment> moving = new ArrayList<>();
+        for (int id : ids) {
+            PartitionImage partition = topic.partition(id);
+            if (partition != null && isMoving(partition)) {
+                moving.add(OngoingPartitionReassignment.builder().partitionIndex(id).replicas(partition.replicas())
+                        .addingReplicas(partition.assignment().adding())
+                        .removingReplicas(partition.assignment().removing()).build());
+            }
+        }
+        if (!moving.isEmpty()) {
+            topics.add(OngoingTopicReassignment.builder().name(topic.name()).partitions(moving).build());
+        }
+    }
+
+    private static boolean isMoving(PartitionImage partition) {
+        return partition.assignment().isChanging();
+    }
+
+    private static List<Integer> without(IntList list, List<Integer> gone) {
+        List<Integer> kept = new ArrayList<>(list);
+        kept.removeAll(gone);
+        return kept;
+    }
+
+    private static List<Integer> sorted(List<Integer> brokers) {
+        return brokers.stream().sorted().toList();
+    }
+
+    /** Each partition gets the error of the request as well, because clients read it there. */
+    private static final class Call
+            extends ControllerCall<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
+        Call() {
+            super(Api.ALTER_PARTITION_REASSIGNMENTS, AlterPartitionReassignmentsRequest::read,
+                    AlterPartitionReassignmentsResponse::read);
+        }
+
+        @Override
+        protected Decision<MetadataRecord, AlterPartitionReassignmentsResponse> decide(
+                CallContext call, AlterPartitionReassignmentsRequest request) {
+            return new AlterPartitionReassignmentsHandler(call.controller().image(), call.controller().schema())
+                    .decide(request);
+        }
+
+        @Override
+        public AlterPartitionReassignmentsResponse rejected(AlterPartitionReassignmentsRequest request, short version,
+                Rejection rejection) {
+            List<ReassignableTopicResponse> topics = new ArrayList<>();
+            for (ReassignableTopic topic : request.topics()) {
+                List<ReassignablePartitionResponse> partitions = new ArrayList<>();
+                for (ReassignablePartition partition : topic.partitions()) {
+                    partitions.add(ReassignablePartitionResponse.builder()
+                            .partitionIndex(partition.partitionIndex()).errorCode(rejection.error().code())
+                            .errorMessage(rejection.message()).build());
+                }
+                topics.add(ReassignableTopicResponse.builder().name(topic.name())
+                        .partitions(partitions).build());
+            }
+            return AlterPartitionReassignmentsResponse.builder().errorCode(rejection.error().code())
+                    .errorMessage(rejection.message()).responses(topics).build();
+        }
+
+        @Override
+        public short error(AlterPartitionReassignmentsResponse response) {
+            return response.errorCode();
+        }
+
+        @Override
+        public int timeoutMs(AlterPartitionReassignmentsRequest request) {
+            return request.timeoutMs();
+        }
+    }
+}

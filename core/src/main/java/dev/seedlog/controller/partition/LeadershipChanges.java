@@ -1,0 +1,282 @@
+package dev.seedlog.controller.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.Uuid;
+import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.metadata.PartitionChangeRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the partition changes after a broker has come or gone. */
+public final class LeadershipChanges {
+
+    private static final byte RECOVERING = 1;
+    private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
+    private static final String UNCLEAN_LEADER_ELECTION = "unclean.leader.election.enable";
+
+    private final MetadataImage image;
+    private final ConfigSchema schema;
+    private final PartitionChangeBuilder.Rules rules;
+    private @Nullable TopicRules lastAsked;
+
+    /** The configurations of a topic that leader elections depend on. */
+    private record TopicRules(String topic, int minIsr, boolean uncleanElectionEnabled) {
+    }
+
+    public LeadershipChanges(MetadataImage image, ConfigSchema schema) {
+        this.image = image;
+        this.schema = schema;
+        this.rules = new PartitionChangeBuilder.Rules(image.metadataVersion(),
+                image.features().eligibleLeaderReplicasEnabled());
+    }
+
+    /** Removes a broker from all ISRs, because it is fenced or shuts down. */
+    public List<MetadataRecord> brokerGone(int broker) {
+        return changes(partition -> partition.isr().containsInt(broker), broker, -1, List.of());
+    }
+
+    /** Whether a partition would have no leader without a broker, or one that may lack acknowledged records. */
+    public boolean costsMoreThanAnElection(int broker) {
+        for (MetadataRecord record : brokerGone(broker)) {
+            PartitionChangeRecord change = (PartitionChangeRecord) record.value();
+            if (change.leader() == PartitionImage.NO_LEADER
+                    || change.leaderRecoveryState() == RECOVERING) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Removes an unregistered broker from all ISRs and ELRs. */
+    public List<MetadataRecord> brokerUnregistered(int broker) {
+        return uncleanShutdown(broker);
+    }
+
+    /** Removes a broker that lost unflushed data from all ISRs and ELRs. */
+    List<MetadataRecord> uncleanShutdown(int broker) {
+        return changes(partition -> partition.isInSyncOrEligible(broker), broker, -1, List.of(broker));
+    }
+
+    /** Like {@link #uncleanShutdown}; the replicas in directories that were restored from a copy are incomplete. */
+    public List<MetadataRecord> directoriesRestored(int broker, List<Uuid> restored) {
+        Predicate<PartitionImage> isRestored =
+                partition -> partition.replicas().size() > 1 && restored.contains(partition.directoryOf(broker));
+        List<MetadataRecord> records = changes(isRestored.negate()
+                .and(partition -> partition.isInSyncOrEligible(broker)), broker, -1, List.of(broker));
+        for (TopicImage topic : image.topics().byId().values()) {
+            topic.partitions().forEach((number, partition) -> {
+                if (isRestored.test(partition)) {
+                    add(records, inDirectory(topic, number, broker, DirectoryIds.INCOMPLETE, true));
+                }
+            });
+        }
+        return records;
+    }
+
+    /**
+     * Handles a restarted broker that still has all its data in these log directories. It loses its leaderships until
+     * it is unfenced, but stays in the ISRs and ELRs. Replicas in other directories leave the ISRs. They can still be
+     * eligible, because their directories may return.
+     */
+    public List<MetadataRecord> brokerRestarted(BrokerImage before, List<Uuid> directories) {
+        int broker = before.id();
+        boolean hasAll = directories.containsAll(before.logDirs());
+        List<MetadataRecord> records = new ArrayList<>();
+        IntPredicate active = id -> id != broker && image.cluster().isActive(id);
+        for (TopicImage topic : image.topics().byId().values()) {
+            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
+                PartitionImage partition = entry.getValue();
+                Uuid directory = partition.assignment().directory(broker);
+                boolean kept = directory == null || directories.isEmpty() || directories.contains(directory)
+                        || hasAll && DirectoryIds.isOnline(directory, directories);
+                if (kept ? partition.leader() == broker : partition.isInSyncOrEligible(broker)) {
+                    // The broker will be back soon, so no unclean election is done in the meantime.
+                    PartitionChangeBuilder changer = changer(topic, partition, active);
+                    if (!kept) {
+                        boolean mayReturn = !DirectoryIds.isReserved(requireNonNull(directory))
+                                || requireNonNull(directory).equals(DirectoryIds.LOST);
+                        changer.election(election(topic, partition)).isr(without(partition.isr(), broker))
+                                .uncleanShutdown(mayReturn ? List.of() : List.of(broker));
+                    }
+                    add(records, changer.change(topic.id(), entry.getKey()));
+                }
+            }
+        }
+        return records;
+    }
+
+    /** The kind of an election that no operator has asked for. It never takes the place of a comparison of logs. */
+    Election election(TopicImage topic, PartitionImage partition) {
+        return uncleanElectionEnabled(topic.name()) && !partition.awaitsComparison() ? Election.UNCLEAN
+                : Election.ONLINE;
+    }
+
+    private static void add(List<MetadataRecord> records, @Nullable MetadataRecord record) {
+        if (record != null) {
+            records.add(record);
+        }
+    }
+
+    /** Elects leaders for partitions without one, because a broker is available again. */
+    public List<MetadataRecord> brokerLive(int broker) {
+        return changes(partition -> !partition.hasLeader(), -1, broker, List.of());
+    }
+
+    /** Handles the loss of a log directory. */
+    public List<MetadataRecord> directoryOffline(int broker, Uuid directory) {
+        return changes(partition -> directory.equals(partition.assignment().directory(broker))
+                && partition.isr().containsInt(broker), broker, -1, List.of());
+    }
+
+    /** Elects preferred leaders, for at most {@code limit} partitions. */
+    public List<MetadataRecord> preferredLeaders(int limit) {
+        List<MetadataRecord> records = new ArrayList<>();
+        for (TopicImage topic : image.topics().byId().values()) {
+            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
+                PartitionImage partition = entry.getValue();
+                if (records.size() < limit && partition.leader() != partition.preferredLeader()) {
+                    MetadataRecord record = changer(topic, partition, image.cluster()::isActive)
+                            .election(Election.PREFERRED).change(topic.id(), entry.getKey());
+                    if (record != null) {
+                        records.add(record);
+                    }
+                }
+            }
+        }
+        return records;
+    }
+
+    /**
+     * Elects leaders for at most {@code limit} partitions that have none. Unclean elections may have been enabled after
+     * the last leader was lost.
+     */
+    public List<MetadataRecord> uncleanLeaders(int limit) {
+        List<MetadataRecord> records = new ArrayList<>();
+        for (TopicImage topic : image.topics().byId().values()) {
+            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
+                if (records.size() < limit && !entry.getValue().hasLeader()
+                        && election(topic, entry.getValue()) == Election.UNCLEAN) {
+                    add(records, changer(topic, entry.getValue(), image.cluster()::isActive).election(Election.UNCLEAN)
+                            .change(topic.id(), entry.getKey()));
+                }
+            }
+        }
+        return records;
+    }
+
+    private List<MetadataRecord> changes(Predicate<PartitionImage> affected, int gone, int live,
+            List<Integer> uncleanShutdown) {
+        List<MetadataRecord> records = new ArrayList<>();
+        IntPredicate active = id -> id != gone && (id == live || image.cluster().isActive(id));
+        for (TopicImage topic : image.topics().byId().values()) {
+            for (Map.Entry<Integer, PartitionImage> entry : topic.partitions().entrySet()) {
+                if (!affected.test(entry.getValue())) {
+                    continue;
+                }
+                add(records, changer(topic, entry.getValue(), active)
+                        .election(election(topic, entry.getValue()))
+                        .uncleanShutdown(uncleanShutdown)
+                        .isr(without(entry.getValue().isr(), gone))
+                        .change(topic.id(), entry.getKey()));
+            }
+        }
+        return records;
+    }
+
+    /** Elects the winner of an {@link UncleanRecovery}; null if it cannot lead now. */
+    @Nullable MetadataRecord recover(TopicImage topic, int partitionId, int winner) {
+        IntPredicate chosen = id -> id == winner && image.cluster().isActive(id);
+        return changer(topic, requireNonNull(topic.partition(partitionId)), chosen).incompleteMayLead(chosen)
+                .election(Election.UNCLEAN).change(topic.id(), partitionId);
+    }
+
+    /**
+     * Moves a broker's replica to another directory. If that is offline, the replica leaves the ISR. An incomplete
+     * replica leaves the ELR too.
+     */
+    @Nullable MetadataRecord inDirectory(TopicImage topic, int partitionId, int broker, Uuid directory,
+            boolean isIncomplete) {
+        PartitionImage partition = requireNonNull(topic.partition(partitionId));
+        boolean online = requireNonNull(image.cluster().broker(broker)).hasOnlineDirectory(directory);
+        IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
+        PartitionChangeBuilder changer = new PartitionChangeBuilder(partition, rules,
+                id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()));
+        changer.election(election(topic, partition)).directory(broker, directory)
+                .isr(online ? partition.isr() : without(partition.isr(), broker));
+        return changer.uncleanShutdown(isIncomplete ? List.of(broker) : List.of())
+                .change(topic.id(), partitionId);
+    }
+
+    /**
+     * Removes a replica with damage from the ISR or, if it is not a member, from the ELR. The partition epoch advances
+     * in any case, so that a proposal in flight cannot add the replica again.
+     *
+     * @return null if no other ISR member can lead
+     */
+    @Nullable MetadataRecord resigned(TopicImage topic, int partitionId, int broker) {
+        PartitionImage partition = requireNonNull(topic.partition(partitionId));
+        IntPredicate others = id -> id != broker && image.cluster().isActive(id);
+        if (partition.isr().stream().noneMatch(inOnlineDirectory(partition, others)::test)) {
+            return null;
+        }
+        MetadataRecord record = changer(topic, partition, others).isr(without(partition.isr(), broker))
+                .uncleanShutdown(partition.isr().containsInt(broker) ? List.of() : List.of(broker))
+                .change(topic.id(), partitionId);
+        return record != null ? record : MetadataRecord.of(
+                PartitionChangeRecord.builder().topicId(topic.id()).partitionId(partitionId).build(),
+                rules.version().partitionRecordVersion());
+    }
+
+    /** Starts a change of a partition. Leaders must be active brokers whose directory is online. */
+    PartitionChangeBuilder changer(TopicImage topic, PartitionImage partition, IntPredicate active) {
+        return new PartitionChangeBuilder(partition, rules, inOnlineDirectory(partition, active), minIsr(topic.name()));
+    }
+
+    /** The active brokers whose replica of this partition is in an online directory. */
+    IntPredicate inOnlineDirectory(PartitionImage partition, IntPredicate active) {
+        return id -> {
+            BrokerImage broker = image.cluster().broker(id);
+            Uuid directory = partition.assignment().directory(id);
+            return active.test(id) && broker != null && directory != null && broker.hasOnlineDirectory(directory);
+        };
+    }
+
+    boolean uncleanElectionEnabled(String topic) {
+        return rulesOf(topic).uncleanElectionEnabled;
+    }
+
+    private int minIsr(String topic) {
+        return rulesOf(topic).minIsr;
+    }
+
+    /** Consecutive partitions of a topic share the same rules. */
+    private TopicRules rulesOf(String topic) {
+        if (lastAsked == null || !lastAsked.topic.equals(topic)) {
+            String minIsr = schema.effectiveTopicValue(image.configs(), topic, MIN_IN_SYNC_REPLICAS);
+            lastAsked = new TopicRules(topic, minIsr == null ? 1 : Integer.parseInt(minIsr),
+                    "true".equals(schema.effectiveTopicValue(image.configs(), topic, UNCLEAN_LEADER_ELECTION)));
+        }
+        return lastAsked;
+    }
+
+    private static IntList without(IntList isr, int broker) {
+        if (!isr.containsInt(broker)) {
+            return isr;
+        }
+        List<Integer> kept = new ArrayList<>(isr);
+        kept.remove(Integer.valueOf(broker));
+        return IntList.copyOf(kept);
+    }
+}

@@ -1,0 +1,343 @@
+package dev.seedlog.controller.partition;
+
+import dev.seedlog.base.LateInit;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.LeaderRecoveryState;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.MetadataVersion;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.metadata.PartitionChangeRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the record for a change of a partition, as a pure function. It completes a reassignment whose new replicas are
+ * in sync (KIP-455), updates the eligible leader replicas (KIP-966), elects a leader, and increases the leader epoch if
+ * followers must notice the change.
+ *
+ * <p>Invariant: without an unclean leader election, the leader has every acknowledged record: it is an ISR member or,
+ * if the ISR is empty, an eligible leader replica.
+ */
+final class PartitionChangeBuilder {
+
+    /**
+     * The settings that all partitions of a change share.
+     *
+     * @param version determines the fields of the record
+     * @param elrEnabled whether eligible leader replicas are enabled
+     */
+    record Rules(MetadataVersion version, boolean elrEnabled) {
+    }
+
+    private final PartitionImage partition;
+    private final Rules rules;
+    private final IntPredicate mayLead;
+    private final int minIsr;
+    private Election election = Election.ONLINE;
+    private List<Integer> uncleanShutdown = List.of();
+    private IntPredicate incompleteMayLead = broker -> false;
+    private LeaderRecoveryState targetRecovery;
+    private int movedReplica = PartitionImage.NO_LEADER;
+    @LateInit
+    private Uuid movedTo;
+
+    private List<Integer> isr;
+    private List<Integer> replicas;
+    private List<Integer> removing;
+    private List<Integer> adding;
+    private List<Integer> elr;
+    private List<Integer> lastKnownElr;
+    private int leader;
+    private boolean electedUncleanly;
+
+    /**
+     * Starts a change of a partition.
+     *
+     * @param mayLead whether a broker is active and the replica's directory is online
+     * @param minIsr {@code min.insync.replicas} of the topic
+     */
+    PartitionChangeBuilder(PartitionImage partition, Rules rules, IntPredicate mayLead, int minIsr) {
+        this.partition = partition;
+        this.rules = rules;
+        this.mayLead = mayLead;
+        this.minIsr = minIsr;
+        this.isr = partition.isr();
+        this.replicas = partition.replicas();
+        this.removing = partition.assignment().removing();
+        this.adding = partition.assignment().adding();
+        this.elr = partition.elr();
+        this.lastKnownElr = partition.lastKnownElr();
+        this.leader = partition.leader();
+        this.targetRecovery = partition.recovery();
+    }
+
+    PartitionChangeBuilder election(Election kind) {
+        election = kind;
+        return this;
+    }
+
+    PartitionChangeBuilder isr(List<Integer> wanted) {
+        isr = wanted;
+        return this;
+    }
+
+    /** Sets the replicas, and which of them a reassignment adds and removes. */
+    PartitionChangeBuilder assignment(List<Integer> wanted, List<Integer> toRemove, List<Integer> toAdd) {
+        replicas = wanted;
+        removing = toRemove;
+        adding = toAdd;
+        return this;
+    }
+
+    /** Sets the directory of a broker's replica. */
+    PartitionChangeBuilder directory(int broker, Uuid directory) {
+        movedReplica = broker;
+        movedTo = directory;
+        return this;
+    }
+
+    PartitionChangeBuilder recovery(LeaderRecoveryState wanted) {
+        targetRecovery = wanted;
+        return this;
+    }
+
+    /** Marks brokers that may have lost unflushed data. They cannot be eligible leader replicas. */
+    PartitionChangeBuilder uncleanShutdown(List<Integer> brokers) {
+        uncleanShutdown = brokers;
+        return this;
+    }
+
+    /** Sets the brokers whose incomplete replicas an unclean election may choose if there is no other one. */
+    PartitionChangeBuilder incompleteMayLead(IntPredicate active) {
+        incompleteMayLead = active;
+        return this;
+    }
+
+    /** The change record, or null if nothing changes. */
+    @Nullable MetadataRecord change(Uuid topicId, int partitionId) {
+        completeReassignment();
+        chooseEligible();
+        elect();
+        PartitionChangeRecord.Builder record =
+                PartitionChangeRecord.builder().topicId(topicId).partitionId(partitionId);
+        boolean changed = leaderAndIsr(record);
+        changed |= eligible(record);
+        changed |= assignment(record);
+        changed |= recovery(record);
+        return changed ? MetadataRecord.of(record.build(), rules.version().partitionRecordVersion()) : null;
+    }
+
+    /**
+     * Completes a reassignment when all added replicas are in sync. If it removes more replicas than it adds, all
+     * remaining replicas must be in sync, because otherwise the ISR could lose most of its members. A replica is
+     * only removed if min.insync.replicas of the remaining ones, or all of them, are in sync. Until then it may be the
+     * only one that still has the records.
+     */
+    private void completeReassignment() {
+        if (removing.isEmpty() && adding.isEmpty()) {
+            return;
+        }
+        List<Integer> newIsr = without(isr, removing);
+        List<Integer> newReplicas = without(replicas, removing);
+        List<Integer> awaited = adding.size() < removing.size() ? newReplicas : without(adding, removing);
+        if (newIsr.isEmpty() || newReplicas.isEmpty() || !newIsr.containsAll(awaited)) {
+            return;
+        }
+        if (!removing.isEmpty() && !isAtMinimum(newIsr, newReplicas)) {
+            return;
+        }
+        isr = newIsr;
+        replicas = newReplicas;
+        removing = List.of();
+        adding = List.of();
+    }
+
+    /**
+     * A replica that leaves an ISR below min.insync.replicas has every acknowledged record, because no acks=all write
+     * succeeds in the meantime.
+     */
+    private void chooseEligible() {
+        if (!rules.elrEnabled()) {
+            // If the feature was disabled, the existing eligible replicas are used once more.
+            elr = without(elr, uncleanShutdown);
+            return;
+        }
+        if (isAtMinimum(isr, replicas)) {
+            elr = List.of();
+            return;
+        }
+        TreeSet<Integer> candidates = new TreeSet<>(elr);
+        candidates.addAll(partition.isr());
+        candidates.removeAll(isr);
+        candidates.removeAll(uncleanShutdown);
+        candidates.retainAll(replicas);
+        elr = List.copyOf(candidates);
+    }
+
+    private boolean isAtMinimum(List<Integer> inSync, List<Integer> all) {
+        return inSync.size() >= Math.min(minIsr, all.size());
+    }
+
+    private void elect() {
+        int chosen = electLeader();
+        if (chosen == partition.leader()) {
+            electedUncleanly = false;
+            return;
+        }
+        leader = chosen;
+        if (partition.isIncomplete(chosen)) {
+            // Its log is the partition's from now on. The broker reports the directory again.
+            directory(chosen, DirectoryIds.UNASSIGNED);
+        }
+        if (elr.contains(chosen)) {
+            isr = List.of(chosen);
+            // min.insync.replicas may have been lowered: then the ISR can commit records that the eligible replicas
+            // lack.
+            elr = isAtMinimum(isr, replicas) ? List.of() : without(elr, isr);
+        }
+    }
+
+    /**
+     * Elects a leader with every acknowledged record if there is one. Otherwise, an unclean leader election selects the
+     * first live replica, if it is allowed. Replicas that a reassignment adds come last, because they may be empty.
+     */
+    private int electLeader() {
+        if (election == Election.PREFERRED && !replicas.isEmpty() && isClean(replicas.get(0))) {
+            return replicas.get(0);
+        }
+        if (partition.hasLeader() && isClean(partition.leader())) {
+            return partition.leader();
+        }
+        for (int replica : replicas) {
+            if (isClean(replica)) {
+                return replica;
+            }
+        }
+        if (lastLeaderMayLead()) {
+            electedUncleanly = true;
+            return lastKnownElr.get(0);
+        }
+        if (election == Election.UNCLEAN) {
+            List<Integer> candidates = new ArrayList<>(without(replicas, adding));
+            candidates.addAll(adding);
+            Optional<Integer> chosen = candidates.stream().filter(mayLead::test).findFirst().or(() -> candidates
+                    .stream().filter(partition::isIncomplete).filter(incompleteMayLead::test).findFirst());
+            electedUncleanly = chosen.isPresent();
+            return chosen.orElse(PartitionImage.NO_LEADER);
+        }
+        return PartitionImage.NO_LEADER;
+    }
+
+    private boolean isClean(int replica) {
+        return (isr.contains(replica) || isr.isEmpty() && elr.contains(replica)) && mayLead.test(replica);
+    }
+
+    /**
+     * Whether the last leader may be elected. If all replicas with every record were shut down uncleanly, it has lost
+     * the least (KIP-966, balanced recovery). This also applies after the feature was disabled; otherwise the partition
+     * would stay without a leader.
+     */
+    private boolean lastLeaderMayLead() {
+        if (!elr.isEmpty() || !isr.isEmpty() || lastKnownElr.size() != 1) {
+            return false;
+        }
+        int last = lastKnownElr.get(0);
+        return replicas.contains(last) && mayLead.test(last);
+    }
+
+    private boolean leaderAndIsr(PartitionChangeRecord.Builder record) {
+        boolean newLeader = leader != partition.leader();
+        if (electedUncleanly) {
+            isr = List.of(leader);
+            elr = List.of();
+        }
+        // Without eligible leader replicas, an ISR never becomes empty: the last member stays.
+        boolean newIsr = (!isr.isEmpty() || rules.elrEnabled()) && !isr.equals(partition.isr());
+        boolean shrunk = newIsr && !isr.containsAll(partition.isr());
+        boolean bump = !replicas.containsAll(partition.replicas())
+                || shrunk && rules.version().bumpsLeaderEpochWhenIsrShrinks();
+        if (newIsr) {
+            record.isr(IntList.copyOf(isr));
+        }
+        if (newLeader || bump) {
+            record.leader(leader);
+        }
+        return newLeader || newIsr || bump;
+    }
+
+    private boolean eligible(PartitionChangeRecord.Builder record) {
+        boolean changed = false;
+        if (!rules.elrEnabled() && leader != PartitionImage.NO_LEADER) {
+            elr = List.of();
+        }
+        if (!elr.equals(partition.elr())) {
+            record.eligibleLeaderReplicas(IntList.copyOf(elr));
+            changed = true;
+        }
+        List<Integer> lastKnown = lastKnownElr;
+        if (rules.elrEnabled() && isr.isEmpty() && !partition.isr().isEmpty()) {
+            // A restarted leader loses leadership but stays in the ISR: every ISR member has all acknowledged records.
+            lastKnown = List.of(partition.hasLeader() ? partition.leader() : partition.isr().getInt(0));
+        } else if (leader != PartitionImage.NO_LEADER) {
+            lastKnown = List.of();
+        }
+        if (!lastKnown.equals(partition.lastKnownElr())) {
+            record.lastKnownElr(IntList.copyOf(lastKnown));
+            changed = true;
+        }
+        return changed;
+    }
+
+    private boolean assignment(PartitionChangeRecord.Builder record) {
+        boolean changed = false;
+        if (!replicas.equals(partition.replicas())) {
+            record.replicas(IntList.copyOf(replicas));
+            changed = true;
+        }
+        List<Uuid> directories = directories();
+        if (rules.version().hasDirectories() && !directories.equals(partition.assignment().directories())) {
+            record.directories(directories);
+            changed = true;
+        }
+        if (!removing.equals(partition.assignment().removing())) {
+            record.removingReplicas(IntList.copyOf(removing));
+            changed = true;
+        }
+        if (!adding.equals(partition.assignment().adding())) {
+            record.addingReplicas(IntList.copyOf(adding));
+            changed = true;
+        }
+        return changed;
+    }
+
+    private List<Uuid> directories() {
+        List<Uuid> directories = new ArrayList<>(replicas.size());
+        for (int replica : replicas) {
+            Uuid directory = replica == movedReplica ? movedTo : partition.assignment().directory(replica);
+            // An added replica has no directory yet. Its broker thereby knows that an existing log is outdated.
+            directories.add(directory == null ? DirectoryIds.UNASSIGNED : directory);
+        }
+        return directories;
+    }
+
+    private boolean recovery(PartitionChangeRecord.Builder record) {
+        LeaderRecoveryState next = electedUncleanly ? LeaderRecoveryState.RECOVERING : targetRecovery;
+        if (next == partition.recovery()) {
+            return false;
+        }
+        record.leaderRecoveryState(next.code());
+        return true;
+    }
+
+    private static List<Integer> without(List<Integer> list, List<Integer> gone) {
+        List<Integer> kept = new ArrayList<>(list);
+        kept.removeAll(gone);
+        return List.copyOf(kept);
+    }
+}

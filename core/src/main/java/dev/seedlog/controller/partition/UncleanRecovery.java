@@ -1,0 +1,92 @@
+package dev.seedlog.controller.partition;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.controller.session.BrokerSession.ReportedLogEnd;
+import dev.seedlog.controller.session.BrokerSessions;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.TopicPartitionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the leader of a partition for which no replica is known to have every acknowledged record (KIP-966). The
+ * replicas report their log ends, and the most recent log wins. On a tie, a replica that lost nothing wins, because the
+ * other one may have a gap. A log that contradicts the committed records of another one is left out.
+ *
+ * <p>The controller waits for all registered brokers with a replica, or with unclean leader elections for the active
+ * ones. After a timeout it stops waiting, unless the winner is incomplete.
+ *
+ * <p>After a recovery of the quorum, the partition may have been reassigned to any broker ({@link LogAdoption}). So the
+ * controller waits for all registered brokers, and only an operator ends that wait.
+ */
+final class UncleanRecovery {
+
+    /** The default of {@code unclean.recovery.timeout.ms} in KIP-966. */
+    private static final long TIMEOUT_NANOS = Nanos.ofSeconds(300);
+
+    private final ClusterImage cluster;
+    private final BrokerSessions sessions;
+    private final long nowNanos;
+
+    private record Candidate(int broker, ReplicaLogEnd logEnd, long sinceNanos, boolean isIncomplete) {
+
+        boolean beats(Candidate other) {
+            return logEnd.isAfter(other.logEnd) || !other.logEnd.isAfter(logEnd) && other.isIncomplete && !isIncomplete;
+        }
+    }
+
+    UncleanRecovery(ClusterImage cluster, BrokerSessions sessions, long nowNanos) {
+        this.cluster = cluster;
+        this.sessions = sessions;
+        this.nowNanos = nowNanos;
+    }
+
+    /** Returns the broker that must lead, or {@link PartitionImage#NO_LEADER} if the partition has to wait. */
+    int chooseLeader(TopicPartitionId id, PartitionImage partition, boolean uncleanElectionEnabled) {
+        IntPredicate counts = uncleanElectionEnabled ? cluster::isActive : broker -> cluster.broker(broker) != null;
+        Candidate best = best(id, partition, counts);
+        if (best == null) {
+            return PartitionImage.NO_LEADER;
+        }
+        List<Integer> awaited = cluster.brokers().values().stream()
+                .filter(broker -> partition.replicas().containsInt(broker.id())
+                        ? counts.test(broker.id()) && report(id, partition, broker.id()) == null
+                        : partition.awaitsComparison() && broker.isAbsentSinceRecovery())
+                .map(BrokerImage::id).toList();
+        if (partition.awaitsComparison() && !awaited.isEmpty()) {
+            sessions.logAbsent(awaited, best.sinceNanos, nowNanos);
+            return PartitionImage.NO_LEADER;
+        }
+        boolean isDecided = awaited.isEmpty() || nowNanos - best.sinceNanos >= TIMEOUT_NANOS && !best.isIncomplete;
+        return isDecided ? best.broker : PartitionImage.NO_LEADER;
+    }
+
+    /** The active broker with the most recent log so far, or {@link PartitionImage#NO_LEADER} if none has reported. */
+    int bestActive(TopicPartitionId id, PartitionImage partition) {
+        Candidate best = best(id, partition, cluster::isActive);
+        return best == null ? PartitionImage.NO_LEADER : best.broker;
+    }
+
+    private @Nullable Candidate best(TopicPartitionId id, PartitionImage partition, IntPredicate counts) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (int broker : partition.replicas()) {
+            ReportedLogEnd report = counts.test(broker) ? report(id, partition, broker) : null;
+            if (report != null) {
+                candidates.add(new Candidate(broker, report.logEnd(), report.sinceNanos(),
+                        partition.isIncomplete(broker)));
+            }
+        }
+        return candidates.stream()
+                .filter(each -> candidates.stream().noneMatch(other -> each.logEnd.contradictsCommitted(other.logEnd)))
+                .reduce((best, next) -> next.beats(best) ? next : best).orElse(null);
+    }
+
+    private @Nullable ReportedLogEnd report(TopicPartitionId id, PartitionImage partition, int broker) {
+        return sessions.of(broker, nowNanos).logEndOf(id, partition.leaderEpoch());
+    }
+}

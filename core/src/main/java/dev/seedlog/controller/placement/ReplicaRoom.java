@@ -1,0 +1,66 @@
+package dev.seedlog.controller.placement;
+
+import dev.seedlog.controller.budget.MetadataAccount;
+import dev.seedlog.controller.budget.MetadataBudget;
+import dev.seedlog.controller.budget.MetadataUsage;
+import dev.seedlog.wire.IntList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
+import java.util.function.LongUnaryOperator;
+
+/** The replicas that brokers can still take, while one request places its partitions. */
+public final class ReplicaRoom {
+    private final IntToLongFunction limits;
+    private final MetadataUsage usage;
+    private final Map<Integer, Long> placed = new TreeMap<>();
+
+    /** @param limits the limit of replicas, by broker id */
+    public ReplicaRoom(IntToLongFunction limits, MetadataUsage usage) {
+        this.limits = limits;
+        this.usage = usage;
+    }
+
+    /** Counts a new partition. */
+    public void take(IntList replicas) {
+        replicas.forEach(broker -> placed.merge(broker, 1L, Long::sum));
+    }
+
+    /**
+     * The brokers for the next partition: those with room, if possible outside the administrators' reserve. If they
+     * would make the partition less safe, all brokers are returned, and the {@link MetadataBudget} names the full one.
+     */
+    List<UsableBroker> select(List<UsableBroker> all, int replicationFactor) {
+        List<UsableBroker> withRoom = below(MetadataBudget::withoutReserve, all);
+        if (isAsSafe(withRoom, all, replicationFactor)) {
+            return withRoom;
+        }
+        withRoom = below(limit -> limit, all);
+        return isAsSafe(withRoom, all, replicationFactor) ? withRoom : all;
+    }
+
+    private List<UsableBroker> below(LongUnaryOperator partOfLimit, List<UsableBroker> all) {
+        return all.stream()
+                .filter(broker -> replicasOf(broker.id()) < partOfLimit.applyAsLong(limits.applyAsLong(broker.id())))
+                .toList();
+    }
+
+    private long replicasOf(int broker) {
+        return usage.of(MetadataAccount.replicasOf(broker)) + placed.getOrDefault(broker, 0L);
+    }
+
+    private static boolean isAsSafe(List<UsableBroker> some, List<UsableBroker> all, int replicationFactor) {
+        return some.size() == all.size() || some.size() >= replicationFactor
+                && racks(some) >= Math.min(replicationFactor, racks(all))
+                && unfenced(some) >= Math.min(replicationFactor, unfenced(all));
+    }
+
+    private static long racks(List<UsableBroker> brokers) {
+        return brokers.stream().map(UsableBroker::rack).distinct().count();
+    }
+
+    private static long unfenced(List<UsableBroker> brokers) {
+        return brokers.stream().filter(broker -> !broker.fenced()).count();
+    }
+}

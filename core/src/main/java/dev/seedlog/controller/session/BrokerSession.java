@@ -1,0 +1,102 @@
+package dev.seedlog.controller.session;
+
+import dev.seedlog.metadata.ReplicaLogEnd;
+import dev.seedlog.metadata.TopicPartitionId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The session of a broker, from its heartbeats. It is not in the log. */
+public final class BrokerSession {
+
+    private static final long NONE = -1;
+
+    private final Map<TopicPartitionId, ReportedLogEnd> logEnds = new LinkedHashMap<>();
+    private long lastContactNanos;
+    private boolean heard;
+    private long metadataOffset = NONE;
+    private long shutdownOffset = NONE;
+    private long changeEndOffset;
+    private boolean givenUp;
+
+    /** The log end of a replica, and the time when the broker first reported it. */
+    public record ReportedLogEnd(ReplicaLogEnd logEnd, long sinceNanos) {
+    }
+
+    /** A session that starts now, before the first heartbeat. */
+    BrokerSession(long nowNanos) {
+        lastContactNanos = nowNanos;
+    }
+
+    /** Records a heartbeat with the offset up to which the broker has read the metadata. */
+    public void touch(long nowNanos, long readOffset) {
+        lastContactNanos = nowNanos;
+        heard = true;
+        metadataOffset = readOffset;
+    }
+
+    /** Records the log end of a replica. A repetition keeps the time of the first report. */
+    public void recordLogEnd(TopicPartitionId partition, ReplicaLogEnd logEnd, long nowNanos) {
+        logEnds.merge(partition, new ReportedLogEnd(logEnd, nowNanos),
+                (first, repeated) -> first.logEnd().equals(logEnd) ? first : repeated);
+    }
+
+    /** The report of a replica from this leader epoch. */
+    public @Nullable ReportedLogEnd logEndOf(TopicPartitionId partition, int leaderEpoch) {
+        ReportedLogEnd report = logEnds.get(partition);
+        return report != null && report.logEnd().leaderEpoch() == leaderEpoch ? report : null;
+    }
+
+    /** Records that the fenced broker has left the ISRs, except as their last member. */
+    public void giveUp() {
+        givenUp = true;
+    }
+
+    /** Whether the fenced broker has left the ISRs. */
+    boolean isGivenUp() {
+        return givenUp;
+    }
+
+    /** Records the end offset of a change of the broker's state. */
+    public void changedBefore(long endOffset) {
+        changeEndOffset = endOffset;
+    }
+
+    /** Whether the last change of the broker's state is committed. */
+    public boolean isSettled(long highWatermark) {
+        return changeEndOffset <= highWatermark;
+    }
+
+    /** Starts a controlled shutdown, which is complete when all other brokers have read this offset. */
+    public void beginShutdown(long offset) {
+        if (shutdownOffset == NONE) {
+            shutdownOffset = offset;
+        }
+    }
+
+    /** Ends a controlled shutdown, because a fenced broker may stop at once. */
+    public void endShutdown() {
+        shutdownOffset = NONE;
+    }
+
+    public boolean isShuttingDown() {
+        return shutdownOffset != NONE;
+    }
+
+    public long shutdownOffset() {
+        return shutdownOffset;
+    }
+
+    long metadataOffset() {
+        return metadataOffset;
+    }
+
+    /** Whether this controller has received a heartbeat. */
+    boolean isHeard() {
+        return heard;
+    }
+
+    long lastContactNanos() {
+        return lastContactNanos;
+    }
+}

@@ -1,0 +1,168 @@
+package dev.seedlog.controller.session;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metric.MetricName;
+import dev.seedlog.metric.MetricReport;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The sessions of all registered brokers on the active controller. */
+public final class BrokerSessions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerSessions.class);
+
+    private final long timeoutNanos;
+    private final RepeatedEvents absences = new RepeatedEvents(LOG::warn);
+    private final Map<Integer, BrokerSession> sessions = new TreeMap<>();
+    private boolean fencedEarly;
+    private long fencedEarlyNanos;
+    private long registrationNanos;
+
+    public BrokerSessions(long timeoutNanos) {
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    public void clear() {
+        sessions.clear();
+        fencedEarly = false;
+    }
+
+    /** Starts a full session for every broker, because heartbeats are lost without a controller. */
+    public void beginAll(ClusterImage cluster, long nowNanos) {
+        sessions.clear();
+        for (int broker : cluster.brokers().keySet()) {
+            sessions.put(broker, new BrokerSession(nowNanos));
+        }
+    }
+
+    /**
+     * Lets the new session of a broker begin earlier, because its node is known to have been silent. Three quarters of
+     * the session always remain, so that a live broker has time for a heartbeat.
+     */
+    public void backdate(int brokerId, long silentNanos) {
+        sessions.computeIfPresent(brokerId, (id,
+                session) -> new BrokerSession(session.lastContactNanos() - Math.min(silentNanos, timeoutNanos / 4)));
+    }
+
+    /** Records that a process registers now. */
+    public void registering(long nowNanos) {
+        registrationNanos = nowNanos;
+    }
+
+    /** Starts a full session for a newly registered process. */
+    public void begin(int brokerId) {
+        sessions.put(brokerId, new BrokerSession(registrationNanos));
+    }
+
+    /** The session of a registered broker. */
+    public BrokerSession of(int brokerId, long nowNanos) {
+        return sessions.computeIfAbsent(brokerId, id -> new BrokerSession(nowNanos));
+    }
+
+    /** The session of a broker whose process has sent a heartbeat to this controller; otherwise null. */
+    @Nullable BrokerSession heard(int brokerId) {
+        BrokerSession session = sessions.get(brokerId);
+        return session != null && session.isHeard() ? session : null;
+    }
+
+    /** Removes the session of an unregistered broker. */
+    public void end(int brokerId) {
+        sessions.remove(brokerId);
+    }
+
+    /**
+     * Whether a broker is not fenced and has sent a heartbeat within the session timeout. Then another process with its
+     * id is an error.
+     */
+    public boolean isAlive(BrokerImage broker, long nowNanos) {
+        BrokerSession session = heard(broker.id());
+        return session != null && !broker.fenced() && nowNanos - session.lastContactNanos() <= timeoutNanos;
+    }
+
+    /** Whether a broker has sent a heartbeat after a time. */
+    public boolean heardSince(int brokerId, long nanos) {
+        BrokerSession session = heard(brokerId);
+        return session != null && session.lastContactNanos() > nanos;
+    }
+
+    /** Whether no broker was fenced early within the last session timeout. */
+    public boolean mayFenceEarly(long nowNanos) {
+        return !fencedEarly || nowNanos - fencedEarlyNanos >= timeoutNanos;
+    }
+
+    /** Records that a broker is fenced early now. */
+    public void fencedEarly(long nowNanos) {
+        fencedEarly = true;
+        fencedEarlyNanos = nowNanos;
+    }
+
+    /** The lowest metadata offset that an active broker has read; the highest number without active brokers. */
+    public long lowestActiveOffset(ClusterImage cluster) {
+        long lowest = Long.MAX_VALUE;
+        for (Map.Entry<Integer, BrokerSession> session : sessions.entrySet()) {
+            BrokerImage broker = cluster.broker(session.getKey());
+            if (broker != null && !broker.fenced() && !session.getValue().isShuttingDown()) {
+                lowest = Math.min(lowest, session.getValue().metadataOffset());
+            }
+        }
+        return lowest;
+    }
+
+    /** The broker whose session expired first, or -1. A fenced broker that is still in an ISR is returned once, too. */
+    public int stale(ClusterImage cluster, long nowNanos) {
+        int stale = -1;
+        long first = Long.MAX_VALUE;
+        for (Map.Entry<Integer, BrokerSession> session : sessions.entrySet()) {
+            BrokerImage broker = cluster.broker(session.getKey());
+            long last = session.getValue().lastContactNanos();
+            // A session expires after broker.session.timeout.ms without a heartbeat.
+            if (isAwaited(broker, session.getValue()) && nowNanos - last > timeoutNanos
+                    && (stale < 0 || last < first)) {
+                stale = session.getKey();
+                first = last;
+            }
+        }
+        return stale;
+    }
+
+    /** Logs that partitions wait for brokers, once the wait has lasted for a session. */
+    public void logAbsent(List<Integer> brokers, long sinceNanos, long nowNanos) {
+        if (nowNanos - sinceNanos > timeoutNanos) {
+            absences.add(nowNanos, "Partitions have no leader since 'seedlog recover', because the logs of brokers "
+                    + brokers + " are not compared yet",
+                    ". Start these brokers, with all their log directories. To give up the records that only they"
+                            + " have, unregister them, or run an unclean election for a partition");
+        }
+    }
+
+    /** Reports the age of each broker's last heartbeat. */
+    public void report(MetricReport report, long nowNanos) {
+        sessions.forEach((broker, session) -> report.gauge(MetricName.of("kafka.controller", "KafkaController",
+                "TimeSinceLastHeartbeatReceivedMs", "broker", String.valueOf(broker)),
+                Nanos.toMillis(nowNanos - session.lastContactNanos())));
+    }
+
+    private static boolean isAwaited(@Nullable BrokerImage broker, BrokerSession session) {
+        return broker != null && (!broker.fenced() || !session.isGivenUp());
+    }
+
+    /** The time when the next session expires. */
+    public long nextDeadlineNanos(ClusterImage cluster) {
+        long deadline = ReplicatedMachine.NEVER;
+        for (Map.Entry<Integer, BrokerSession> session : sessions.entrySet()) {
+            BrokerImage broker = cluster.broker(session.getKey());
+            if (isAwaited(broker, session.getValue())) {
+                deadline = Math.min(deadline, session.getValue().lastContactNanos() + timeoutNanos + 1);
+            }
+        }
+        return deadline;
+    }
+}
