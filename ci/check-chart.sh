@@ -64,4 +64,6 @@ for index in 0 1; do
         eventually "/$probe of node $index" podman exec $network-$index wget -q -O /dev/null http://127.0.0.1:9404/$probe
     done
 done
+podman exec $network-0 seedlog broker can-stop 1 --max-wait 1m -b "demo-0.$DOMAIN:9092" -X security.protocol=SSL \
+    -X ssl.truststore.type=PEM -X ssl.truststore.location=/etc/kafka/secrets/ca.crt >/dev/null || fail "can-stop in a pod"
 echo "ok: the chart renders, and its settings start a cluster"

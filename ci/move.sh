@@ -122,6 +122,7 @@ await_queue() {
 
 # restart ID term|kill9 other|ours
 restart() {
+    bin/seedlog broker can-stop "$1" --max-wait ${HEALTHY_SECONDS}s &>"$work/cost" || fail "$(<"$work/cost")"
     "node_$2" "$work/$1"
     launch "$1" "$3"
     await_ready "$1" "$3"

@@ -38,9 +38,9 @@ class BrokerCommandTest {
                     COST      2 partitions would be offline
 
                     PARTITIONS
-                    TOPIC   PARTITION  WOULD BE  IN SYNC  NEEDED  WAITS FOR
-                    orders  0          offline   -        1       %d
-                    lone    0          offline   -        1       -
+                    TOPIC   PARTITION  WOULD BE  LEFT IN SYNC  NEEDED  WAITS FOR NODES
+                    orders  0          offline   0             1       %d
+                    lone    0          offline   0             1       -
                     """.formatted(id, other.id()).lines().toList(),
                     CommandRun.of(cluster, line).fails(ExitStatus.VIOLATION, reason).out().lines().toList());
             assertEquals(ExitStatus.VIOLATION, CommandRun.of(cluster, line + " --max-wait 1ms").status());

@@ -39,8 +39,8 @@ record StopReport(StopCost cost) {
         String verdict = !cost.canStop() ? "no" : effects.isEmpty() ? "yes" : "yes; waiting would not lower the cost";
         int count = cost.partitions().size();
         int rows = listsAll ? count : Math.min(count, MAX_PARTITION_ROWS);
-        Table quorum = new Table("IN SYNC", "NEEDED", "WAITS FOR");
-        cost.quorum().ifPresent(rest -> quorum.add(rest.inSync(), rest.minInSync(), rest.lagging()));
+        Table quorum = new Table("LEFT IN SYNC", "NEEDED", "WAITS FOR NODES");
+        cost.quorum().ifPresent(rest -> quorum.add(rest.inSync().size(), rest.minInSync(), rest.lagging()));
         return new Report().field("NODE", nodeId).field("CAN STOP", new Cell(verdict, cost.canStop()))
                 .field("COST", new Cell(effects.isEmpty() ? "none" : String.join("; ", effects), effects))
                 .table("QUORUM", quorum)
@@ -50,7 +50,7 @@ record StopReport(StopCost cost) {
 
     /** Those that make the node wait come first, then the offline ones, and among equals internal topics last. */
     private Table partitions(int rows) {
-        Table table = new Table("TOPIC", "PARTITION", "WOULD BE", "IN SYNC", "NEEDED", "WAITS FOR");
+        Table table = new Table("TOPIC", "PARTITION", "WOULD BE", "LEFT IN SYNC", "NEEDED", "WAITS FOR NODES");
         Comparator<Map.Entry<TopicPartition, Remainder>> order =
                 Comparator.comparing(entry -> !entry.getValue().isWorthWaiting());
         cost.partitions().entrySet().stream()
@@ -58,7 +58,7 @@ record StopReport(StopCost cost) {
                         .thenComparing(entry -> entry.getKey().topic().startsWith("__")))
                 .limit(rows).forEach(entry -> {
                     Remainder rest = entry.getValue();
-                    table.add(entry.getKey().topic(), entry.getKey().partition(), problemOf(rest), rest.inSync(),
+                    table.add(entry.getKey().topic(), entry.getKey().partition(), problemOf(rest), rest.inSync().size(),
                             rest.minInSync(), rest.lagging());
                 });
         return table;
