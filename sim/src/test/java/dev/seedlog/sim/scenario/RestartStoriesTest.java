@@ -143,7 +143,7 @@ class RestartStoriesTest {
             follower.isolateFrom(leader);
             t.producer().acksLeader().send(1).expectAcked(1);
             t.expectIsr("orders-0", leader);
-            assertTrue(follower.isReady());
+            expectReadiness(t, follower, true);
             follower.heal();
         }
     }
