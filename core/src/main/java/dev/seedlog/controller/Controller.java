@@ -3,15 +3,19 @@ package dev.seedlog.controller;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.LateInit;
+import dev.seedlog.controller.balance.Balancer;
 import dev.seedlog.controller.budget.MetadataBudget;
 import dev.seedlog.controller.budget.MetadataUsage;
 import dev.seedlog.controller.budget.MutationQuotas;
+import dev.seedlog.controller.call.BalancerRequests;
+import dev.seedlog.controller.call.BalancerSettings;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.call.ControllerSettings;
 import dev.seedlog.controller.call.ControllerState;
 import dev.seedlog.controller.call.DelegationTokenSettings;
 import dev.seedlog.controller.call.DelegationTokens;
+import dev.seedlog.controller.call.Voters;
 import dev.seedlog.controller.node.BrokerHeartbeatHandler;
 import dev.seedlog.controller.node.EarlyFencing;
 import dev.seedlog.controller.partition.LeadershipChanges;
@@ -41,7 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,11 +64,12 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private final MetadataBudget budget;
     private final RecordApplier applier;
     private final BrokerSessions sessions;
+    private final Balancer balancer;
     private final Map<Integer, Long> registrationOffsets = new TreeMap<>();
     private final MutationQuotas mutations = new MutationQuotas();
     private DelegationTokens delegationTokens = new DelegationTokens(DelegationTokenSettings.DISABLED);
     private Predicate<ClientInfo> isAdministrator = client -> true;
-    private Supplier<List<Integer>> otherVoters = List::of;
+    private Voters voters = Voters.NONE;
     private MetadataImage image = MetadataImage.EMPTY;
     private @Nullable MetadataImage beforeTransaction;
     private MetadataUsage usage = MetadataUsage.EMPTY;
@@ -93,6 +98,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         this.supported = supported;
         this.applier = new RecordApplier(supported);
         this.sessions = new BrokerSessions(settings.sessionTimeoutNanos());
+        this.balancer = new Balancer(this);
     }
 
     /** The command for a request. It has a user unless a node or an administrator has sent it. */
@@ -126,6 +132,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         beforeTransaction = null;
         registrationOffsets.clear();
         sessions.clear();
+        balancer.reset();
         active = false;
         nextRebalanceNanos = NEVER;
         nextUncleanElectionNanos = NEVER;
@@ -186,6 +193,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         scheduleUncleanElections(at);
         scheduleNoOp(at);
         delegationTokens.scheduleCheck(at);
+        balancer.activate(at);
         if (!certain.isEmpty()) {
             return beforeTransaction == null ? Decision.read(null)
                     : Decision.atomic(List.of(BootstrapRecords.abortTransaction()), null);
@@ -199,10 +207,9 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
 
     @Override
     public long nextDeadlineNanos() {
-        return active ? Math.min(sessions.nextDeadlineNanos(image.cluster()),
-                Math.min(Math.min(delegationTokens.nextCheckNanos(), nextUncleanElectionNanos),
-                        Math.min(nextRebalanceNanos, nextNoOpNanos)))
-                : NEVER;
+        return !active ? NEVER : LongStream.of(sessions.nextDeadlineNanos(image.cluster()),
+                delegationTokens.nextCheckNanos(), nextUncleanElectionNanos, nextRebalanceNanos, nextNoOpNanos,
+                balancer.nextDeadlineNanos()).reduce(NEVER, Math::min);
     }
 
     /**
@@ -232,8 +239,10 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         if (at.nowNanos() >= nextUncleanElectionNanos) {
             return elect(changes.uncleanLeaders(MAX_ELECTIONS_AT_ONCE), decision, () -> scheduleUncleanElections(at));
         }
-        return at.nowNanos() < nextRebalanceNanos ? Decision.read(null)
-                : elect(changes.preferredLeaders(MAX_ELECTIONS_AT_ONCE), decision, () -> scheduleRebalance(at));
+        if (at.nowNanos() >= nextRebalanceNanos) {
+            return elect(changes.preferredLeaders(MAX_ELECTIONS_AT_ONCE), decision, () -> scheduleRebalance(at));
+        }
+        return at.nowNanos() < balancer.nextDeadlineNanos() ? Decision.read(null) : balancer.onDeadline(at);
     }
 
     private static Decision<MetadataRecord, ?> elect(List<MetadataRecord> elections,
@@ -276,11 +285,12 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         predecessorSilentNanos = fetchTimeoutNanos;
     }
 
-    /** Reports the heartbeats of brokers, the clients that have a quota, and the budgets. */
+    /** Reports the heartbeats of brokers, the clients that have a quota, the budgets, and the balancer. */
     public void report(MetricReport report, long nowNanos) {
         sessions.report(report, nowNanos);
         mutations.report(report, nowNanos);
         budget.report(report, image, usage);
+        balancer.report(report, nowNanos);
     }
 
     /** Sets the time over which clients accumulate unused {@code controller_mutation_rate}. */
@@ -293,14 +303,24 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         isAdministrator = administrators;
     }
 
-    /** Sets the source of the other voters' node ids. Without this, there are none. */
-    public void shareQuorumWith(Supplier<List<Integer>> voters) {
-        otherVoters = voters;
+    /** Sets the voters of the quorum. Without this, there are no others. */
+    public void shareQuorumWith(Voters quorum) {
+        voters = quorum;
     }
 
     @Override
-    public List<Integer> otherVoters() {
-        return otherVoters.get();
+    public Voters voters() {
+        return voters;
+    }
+
+    @Override
+    public BalancerRequests balancer() {
+        return balancer;
+    }
+
+    @Override
+    public BalancerSettings balancerSettings() {
+        return BalancerSettings.of(schema.effectiveNodeConfig(image.configs()));
     }
 
     /** Sets how delegation tokens are created. Without this, they are disabled. */
@@ -315,7 +335,9 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
 
     @Override
     public ReplicaRoom replicaRoom() {
-        return new ReplicaRoom(broker -> budget.maxReplicas(broker, image), usage);
+        int maxDiskPercent = balancerSettings().maxDiskPercent();
+        return new ReplicaRoom(broker -> budget.maxReplicas(broker, image), usage,
+                broker -> sessions.storage().isAbove(broker, maxDiskPercent));
     }
 
     @Override

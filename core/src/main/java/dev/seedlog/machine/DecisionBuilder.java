@@ -73,7 +73,12 @@ public final class DecisionBuilder<T> {
 
     /** Rejects a deferred request. */
     public void reject(long request, ErrorCode error) {
-        responses.add(new Decision.DeferredResponse(request, null, Rejection.of(error)));
+        reject(request, Rejection.of(error));
+    }
+
+    /** Rejects a deferred request with a message. */
+    public void reject(long request, Rejection rejection) {
+        responses.add(new Decision.DeferredResponse(request, null, rejection));
     }
 
     /** Builds a decision with all records in one batch. Without records, the responses are sent at once. */

@@ -97,6 +97,11 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return registration.cordonedLogDirs() == null ? List.of() : registration.cordonedLogDirs();
     }
 
+    /** Whether all log directories are cordoned, so that the broker gets no new replicas. */
+    public boolean isCordoned() {
+        return !logDirs().isEmpty() && cordonedLogDirs().containsAll(logDirs());
+    }
+
     /** The epochs of the log directories, from the broker's heartbeats. */
     public DirectoryEpochs directoryEpochs() {
         return DirectoryEpochs.from(DirectoryEpochsField.in(registration));

@@ -46,6 +46,12 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
         return null;
     }
 
+    /** The replicas that remain when the reassignment is complete. */
+    public IntList target() {
+        return removing.isEmpty() ? replicas
+                : IntList.of(replicas.stream().filter(id -> !removing.containsInt(id)).mapToInt(id -> id).toArray());
+    }
+
     /** Whether a reassignment is in progress. */
     public boolean isChanging() {
         return !removing.isEmpty() || !adding.isEmpty();

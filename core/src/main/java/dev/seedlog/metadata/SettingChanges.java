@@ -27,6 +27,11 @@ final class SettingChanges {
             return;
         }
         for (ConfigResource resource : delta.configs()) {
+            if (resource.equals(BalancerImage.RESOURCE)) {
+                compare(Subject.THIS_NODE, "Balancer", BalancerImage.of(delta.before()).goals(),
+                        BalancerImage.of(delta.after()).goals(), true, listener);
+                continue;
+            }
             boolean isShown = resource.type() != ConfigResource.BROKER;
             compare(subject(resource), name(resource), delta.before().configs().of(resource),
                     delta.after().configs().of(resource),

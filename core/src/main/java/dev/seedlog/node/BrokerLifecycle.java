@@ -20,6 +20,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.LogSizesWantedField;
 import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
@@ -48,6 +49,8 @@ public final class BrokerLifecycle {
         FENCED,
         /** Unfenced. The controller may fence the broker again for a while. */
         RUNNING,
+        /** The registration was removed while the broker ran. Only a new process registers again. */
+        UNREGISTERED,
         /** Waits until other brokers have taken over its leaderships. */
         SHUTTING_DOWN,
         /** The broker may stop. No more heartbeats are sent. */
@@ -83,6 +86,7 @@ public final class BrokerLifecycle {
     private final Uuid incarnationId;
     private final int brokerId;
     private final Supplier<BrokerRegistration> registration;
+    private final StorageReporter storage;
     private final RepeatedEvents rejections = new RepeatedEvents(LOG::warn);
     private State state = State.NEW;
     private long brokerEpoch = -1;
@@ -90,6 +94,8 @@ public final class BrokerLifecycle {
     private boolean awaiting;
     private boolean urgent;
     private boolean directoriesUnknown;
+    /** Whether the last image had the registration of this process. */
+    private boolean isInMetadata;
     /** The last registration of another process with this broker id. */
     private @Nullable BrokerImage other;
     private long otherSinceNanos;
@@ -108,8 +114,9 @@ public final class BrokerLifecycle {
      * @param appliedOffset the offset of the last metadata record that this broker has applied
      * @param registration returns the current content of the registration
      */
-    public BrokerLifecycle(ShardEnv env, int brokerId, ControllerGateway controller, LongSupplier appliedOffset,
-            Supplier<BrokerRegistration> registration, BrokerTiming timing, Listener listener) {
+    BrokerLifecycle(ShardEnv env, int brokerId, ControllerGateway controller, LongSupplier appliedOffset,
+            Supplier<BrokerRegistration> registration, StorageReporter storage, BrokerTiming timing,
+            Listener listener) {
         this.env = env;
         this.controller = controller;
         this.appliedOffset = appliedOffset;
@@ -121,6 +128,7 @@ public final class BrokerLifecycle {
         this.incarnationId = new Uuid(random.nextLong(), random.nextLong());
         this.brokerId = brokerId;
         this.registration = registration;
+        this.storage = storage;
     }
 
     /** Registers, then sends heartbeats. */
@@ -178,6 +186,10 @@ public final class BrokerLifecycle {
         if (known && requireNonNull(self).epoch() > brokerEpoch && state != State.STOPPED) {
             registered(self.epoch());
         }
+        if (self == null && isInMetadata) {
+            unregistered();
+        }
+        isInMetadata = known;
         if (self != null && !known) {
             noteOtherProcess(self);
         }
@@ -185,6 +197,17 @@ public final class BrokerLifecycle {
                 known && image.metadataVersion().hasDirectories() && requireNonNull(self).logDirs().isEmpty();
         if (directoriesUnknown && state == State.RUNNING) {
             sendNow();
+        }
+    }
+
+    private void unregistered() {
+        if (state == State.SHUTTING_DOWN) {
+            shutdownReady();
+        } else if (state != State.STOPPED) {
+            become(State.UNREGISTERED);
+            LOG.info(
+                    "Broker {} was unregistered, and can be stopped. If it is started again, it joins the cluster anew",
+                    brokerId);
         }
     }
 
@@ -259,7 +282,7 @@ public final class BrokerLifecycle {
     }
 
     private void communicate() {
-        if (state == State.STOPPED || awaiting) {
+        if (state == State.STOPPED || state == State.UNREGISTERED || awaiting) {
             return;
         }
         awaiting = true;
@@ -278,7 +301,9 @@ public final class BrokerLifecycle {
                     .brokerEpoch(brokerEpoch).currentMetadataOffset(appliedOffset.getAsLong()).wantFence(!ready)
                     .wantShutDown(state == State.SHUTTING_DOWN).offlineLogDirs(offlineDirectories)
                     .cordonedLogDirs(cordonedDirectories)
-                    .unknownTaggedFields(Extension.fields(directoryEpochs.toField())).build();
+                    .unknownTaggedFields(
+                            Extension.fields(directoryEpochs.toField(), storage.diskUsage(), storage.takeSizes()))
+                    .build();
             controller.submit(BrokerHeartbeatHandler.CALL, request, timing.sessionTimeoutMs() / 2,
                     new Receiver<BrokerHeartbeatResponse>() {
                         @Override
@@ -368,6 +393,9 @@ public final class BrokerLifecycle {
                 : timing.heartbeatIntervalMs()) * NANOS_PER_MS);
         if (state == State.RUNNING && !urgent && env.faults().at("broker.heartbeat.late")) {
             timer.startIn(2 * timing.sessionTimeoutMs() * NANOS_PER_MS);
+        }
+        if (ready && LogSizesWantedField.isIn(response)) {
+            storage.collectSizes(this::sendNow);
         }
         if (unfenced) {
             listener.onUnfenced();

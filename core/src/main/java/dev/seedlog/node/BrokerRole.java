@@ -52,6 +52,7 @@ final class BrokerRole {
     private final ReplicaGateway gateway;
     private final CompletionCounter loading;
     private final DataPlane data;
+    private final StorageReporter storage;
     private final CatchUp catchUp = new CatchUp();
     /** Null until the logs are recovered, like the lifecycle. */
     private @Nullable ShardServing serving;
@@ -82,6 +83,7 @@ final class BrokerRole {
         this.loading = new CompletionCounter(2, onRecovered);
         this.data = new DataPlane(env, config, node.directories().data(), quorum::image, node.codecs(), gateway,
                 rejectedLogins, loading::oneDone);
+        this.storage = new StorageReporter(data.replicas(), node.mailbox());
     }
 
     /** Recovers the logs of all shards. */
@@ -100,7 +102,7 @@ final class BrokerRole {
         node.listeners().open(serving.clients(), false);
         BrokerRegistration first = registration();
         lifecycle = new BrokerLifecycle(env, config.nodeId(), channels.lifecycle(), quorum::appliedOffset,
-                () -> first.again(registration()), BrokerTiming.of(config.config()), listener);
+                () -> first.again(registration()), storage, BrokerTiming.of(config.config()), listener);
         observer.registers(config.nodeId(), lifecycle.incarnationId());
         first.beginRun(node.directories().data(), registered(), lifecycle.incarnationId(),
                 config.config().getBoolean(BrokerConfigKeys.SEEDLOG_FSYNC_ACKS), () -> {
@@ -209,6 +211,8 @@ final class BrokerRole {
     void onMessage(int from, ShardMessage message) {
         if (message instanceof ShardControlMessage.AskController asked) {
             gateway.onMail(from, asked);
+        } else if (message instanceof ShardControlMessage.LogsMeasured measured) {
+            storage.onSizes(measured.sizes());
         } else {
             Invariant.check(serving != null && serving.onMessage(from, message), "broker-shard-mail",
                     "request to a shard that is not ready");

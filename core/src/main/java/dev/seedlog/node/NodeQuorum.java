@@ -92,7 +92,7 @@ final class NodeQuorum {
                     role.start(requireQuorum(), controller, requireChannels(), settings.endpoints());
                     if (config.config().getBoolean(BrokerConfigKeys.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE)) {
                         autoJoin = new QuorumAutoJoin(env, requireQuorum(), requireChannels().requests(), settings,
-                                directory.requireDirectoryId());
+                                directory.requireDirectoryId(), config.has(ProcessRole.BROKER));
                         autoJoin.schedule();
                     }
                 }, onFatal);

@@ -218,7 +218,8 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     }
 
     private void onMessage(int from, ShardMessage message) {
-        if (message instanceof ShardControlMessage mail && !(message instanceof ShardControlMessage.AskController)) {
+        if (message instanceof ShardControlMessage mail && !(message instanceof ShardControlMessage.AskController)
+                && !(message instanceof ShardControlMessage.LogsMeasured)) {
             others.onMail(from, mail);
         } else {
             broker.orElseThrow().onMessage(from, message);

@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
  * Makes this controller a dynamic voter whenever it is an observer, for controller.quorum.auto.join.enable (KIP-853). A
  * voter with this node's id and another directory is this node before it lost its disk, and is removed first. The
  * leader validates both changes as it does an operator's, so an outdated view of the voters only causes a rejection.
+ *
+ * <p>A node that is a broker too joins only while that is registered. Otherwise it would undo its decommission.
  */
 final class QuorumAutoJoin {
 
@@ -36,6 +38,7 @@ final class QuorumAutoJoin {
     private final ControllerGateway leader;
     private final QuorumSettings settings;
     private final Uuid directoryId;
+    private final boolean isBroker;
     private final Clock clock;
     private final Timer timer;
     private final RepeatedEvents rejections = new RepeatedEvents(LOG::warn);
@@ -47,7 +50,8 @@ final class QuorumAutoJoin {
      * @param directoryId the id of this node's metadata directory
      */
     QuorumAutoJoin(ShardEnv env, MetadataQuorum quorum, ControllerGateway leader, QuorumSettings settings,
-            Uuid directoryId) {
+            Uuid directoryId, boolean isBroker) {
+        this.isBroker = isBroker;
         this.quorum = quorum;
         this.leader = leader;
         this.settings = settings;
@@ -74,7 +78,9 @@ final class QuorumAutoJoin {
             return;
         }
         Voter known = quorum.driver().voters().voter(settings.nodeId());
-        if (known == null) {
+        if (known == null && isBroker && quorum.image().cluster().broker(settings.nodeId()) == null) {
+            schedule();
+        } else if (known == null) {
             submit("join the voters", VoterCalls.ADD, addition());
         } else if (!known.key().directoryId().equals(directoryId)) {
             submit("remove its former directory " + known.key().directoryId() + " from the voters", VoterCalls.REMOVE,

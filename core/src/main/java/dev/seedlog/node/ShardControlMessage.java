@@ -14,6 +14,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.server.admission.ConnectionAdmission;
 import dev.seedlog.server.pipeline.ApiDefinition;
 import dev.seedlog.wire.WireMessage;
+import dev.seedlog.wire.extension.LogSizesField;
 import dev.seedlog.wire.frame.PeerVersions;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,14 @@ sealed interface ShardControlMessage extends ShardMessage {
 
     /** To a worker: offer forwarded APIs in these versions. */
     record ControllerVersions(PeerVersions versions) implements ShardControlMessage {
+    }
+
+    /** To a worker: report the sizes of your logs. */
+    record MeasureLogs() implements ShardControlMessage {
+    }
+
+    /** To the first shard: the sizes of a shard's logs. */
+    record LogsMeasured(LogSizesField sizes) implements ShardControlMessage {
     }
 
     /** To a worker: serve clients. */

@@ -96,6 +96,8 @@ final class WorkerShard implements ShardProgram {
             sendToFirstShard(new ShardControlMessage.Applied(changed.number()));
         } else if (mail instanceof ShardControlMessage.ControllerVersions active) {
             requireServing().onControllerVersions(active.versions());
+        } else if (mail instanceof ShardControlMessage.MeasureLogs) {
+            sendToFirstShard(new ShardControlMessage.LogsMeasured(StorageReporter.sizesOf(requireData().replicas())));
         } else if (mail instanceof ShardControlMessage.Serve) {
             become(WorkerState.SERVING);
             requireServing().clients().serve();

@@ -88,8 +88,7 @@ public final class MetadataQuorum implements ControllerLocation {
      * @param lingerNanos {@code controller.quorum.append.linger.ms}
      */
     public ControllerHost addController(Controller machine, long lingerNanos) {
-        machine.shareQuorumWith(() -> driver.voters().voters().stream().map(voter -> voter.key().id())
-                .filter(id -> id != driver.settings().nodeId()).toList());
+        machine.shareQuorumWith(new QuorumVoters(driver, this::kraftVersion));
         ControllerHost host = new ControllerHost(env, driver, builder, recordReader, machine, lingerNanos);
         controller = Optional.of(host);
         return host;

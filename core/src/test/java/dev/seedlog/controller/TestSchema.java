@@ -1,5 +1,6 @@
 package dev.seedlog.controller;
 
+import dev.seedlog.base.config.Config;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.ConfigResource;
@@ -45,6 +46,11 @@ final class TestSchema implements ConfigSchema {
         String ofTopic = configs.value(ConfigResource.topic(topic), key);
         String ofCluster = configs.value(ConfigResource.ALL_BROKERS, key);
         return ofTopic != null ? ofTopic : ofCluster != null ? ofCluster : DEFAULTS.get(key);
+    }
+
+    @Override
+    public Config effectiveNodeConfig(ConfigsImage configs) {
+        return Config.of(List.of());
     }
 
     @Override

@@ -15,8 +15,8 @@ import java.util.Set;
  */
 record ExtensionDefinition(String name, int tag, List<String> carriers, String about, List<Part> parts) {
 
-    /** The name of the structure in a list. An extension has at most one such list. */
-    static final String ENTRY = "Entry";
+    /** The name of the structure in an extension's only list. With several, {@code moves} has {@code MoveEntry}. */
+    private static final String ENTRY = "Entry";
 
     /** Far above the tags that Kafka assigns. */
     private static final int FIRST_TAG = 10_000;
@@ -56,12 +56,19 @@ record ExtensionDefinition(String name, int tag, List<String> carriers, String a
             JsonNode type = field.getValue();
             if (!type.isObject()) {
                 parts.add(new Part(field.getKey(), FieldType.parse(type.asText()), List.of()));
-            } else if (isRoot && parts.size() == fields.size() - 1) {
-                parts.add(new Part(field.getKey(), FieldType.parse("[]" + ENTRY), parts(type, place, false)));
+            } else if (isRoot) {
+                parts.add(new Part(field.getKey(), FieldType.parse("[]" + entryName(field.getKey(), fields)),
+                        parts(type, place, false)));
             } else {
-                throw new DefinitionException(place, field.getKey() + ": only the last field can list structures");
+                throw new DefinitionException(place, field.getKey() + ": a list of structures cannot have another");
             }
         }
         return parts;
+    }
+
+    private static String entryName(String list, JsonNode fields) {
+        boolean isOnlyList = fields.properties().stream().filter(field -> field.getValue().isObject()).count() == 1;
+        return isOnlyList ? ENTRY
+                : Character.toUpperCase(list.charAt(0)) + list.substring(1).replaceFirst("s$", "") + ENTRY;
     }
 }

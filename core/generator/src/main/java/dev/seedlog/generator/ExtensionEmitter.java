@@ -1,7 +1,6 @@
 package dev.seedlog.generator;
 
 import static dev.seedlog.generator.Emission.quoted;
-import static dev.seedlog.generator.ExtensionDefinition.ENTRY;
 
 import dev.seedlog.generator.ExtensionDefinition.Part;
 import java.util.List;
@@ -23,7 +22,8 @@ final class ExtensionEmitter {
     /** The text of the file. */
     String emit() {
         List.of(Emission.WIRE + "WireReader", Emission.WIRE + "WireWriter", Emission.BASE + "Uuid",
-                Emission.BASE + "BufferSlice", "java.util.List", Emission.NULLABLE).forEach(text::use);
+                Emission.BASE + "BufferSlice", Emission.WIRE + "IntList", "java.util.List", Emission.NULLABLE)
+                .forEach(text::use);
         text.line("/** " + extension.about() + " */");
         text.line(head(extension.name(), extension.parts()) + " implements Extension {");
         text.line("/** The tag in each carrier. */");
@@ -37,8 +37,8 @@ final class ExtensionEmitter {
             if (part.type().isStructArray()) {
                 text.blank();
                 text.line("/** An element of {@code " + part.name() + "}. */");
-                text.line(head(ENTRY, part.entryParts()) + " {");
-                emitCodec(ENTRY, part.entryParts(), "");
+                text.line(head(part.type().requireStruct(), part.entryParts()) + " {");
+                emitCodec(part.type().requireStruct(), part.entryParts(), "");
                 text.line("}");
             }
         }
@@ -47,7 +47,7 @@ final class ExtensionEmitter {
     }
 
     private static String head(String name, List<Part> parts) {
-        return "public record " + name + list(parts, part -> part.type().builderType() + " " + part.name());
+        return "public record " + name + list(parts, part -> part.type().javaType() + " " + part.name());
     }
 
     private static String list(List<Part> parts, Function<Part, String> each) {
@@ -81,7 +81,8 @@ final class ExtensionEmitter {
     private String reading(Part part) {
         FieldType type = part.type();
         if (type.isStructArray()) {
-            return "ExtensionCodec.readEntries(in, " + ENTRY + "::read)";
+            return "ExtensionCodec." + (isLast(part) ? "readEntries" : "readCountedEntries") + "(in, "
+                    + type.requireStruct() + "::read)";
         }
         return isTail(part) ? "ExtensionCodec.read" + method(type) + "(in)"
                 : "in.read" + method(type) + "(" + format(type) + quoted(part.name()) + ")";
@@ -90,7 +91,8 @@ final class ExtensionEmitter {
     private String writing(Part part) {
         FieldType type = part.type();
         if (type.isStructArray()) {
-            return part.name() + ".forEach(entry -> entry.write(out))";
+            return (isLast(part) ? "" : "out.writeInt32(" + part.name() + ".size()); ") + part.name()
+                    + ".forEach(entry -> entry.write(out))";
         }
         boolean isChecked = type.array() || type.requirePrimitive().checkedWhenWritten();
         return isTail(part) ? "ExtensionCodec.write" + method(type) + "(out, " + part.name() + ")"
@@ -100,8 +102,11 @@ final class ExtensionEmitter {
 
     /** Whether these are the text or the bytes that end with the tagged field, and so need no length. */
     private boolean isTail(Part part) {
-        return extension.parts().indexOf(part) == extension.parts().size() - 1 && !part.type().array()
-                && part.type().requirePrimitive().hasLength();
+        return isLast(part) && !part.type().array() && part.type().requirePrimitive().hasLength();
+    }
+
+    private boolean isLast(Part part) {
+        return extension.parts().get(extension.parts().size() - 1) == part;
     }
 
     private static String method(FieldType type) {

@@ -213,6 +213,13 @@ public final class BrokerConfigKeys {
     public static final ConfigKey SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL = key("sasl.oauthbearer.token.endpoint.url");
     public static final ConfigKey SASL_SERVER_MAX_RECEIVE_SIZE = key("sasl.server.max.receive.size");
     public static final ConfigKey SECURITY_INTER_BROKER_PROTOCOL = key("security.inter.broker.protocol");
+    public static final ConfigKey SEEDLOG_BALANCER_AUTO_ENABLE = key("seedlog.balancer.auto.enable");
+    public static final ConfigKey SEEDLOG_BALANCER_DEAD_BROKER_TIMEOUT_MS =
+            key("seedlog.balancer.dead.broker.timeout.ms");
+    public static final ConfigKey SEEDLOG_BALANCER_MAX_DISK_PERCENT = key("seedlog.balancer.max.disk.percent");
+    public static final ConfigKey SEEDLOG_BALANCER_MAX_MOVES_PER_BROKER = key("seedlog.balancer.max.moves.per.broker");
+    public static final ConfigKey SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND =
+            key("seedlog.balancer.throttle.bytes.per.second");
     public static final ConfigKey SEEDLOG_BROKER_MAX_REPLICAS = key("seedlog.broker.max.replicas");
     public static final ConfigKey SEEDLOG_CLUSTER_ID = key("seedlog.cluster.id");
     public static final ConfigKey SEEDLOG_DIRECTORY_EPOCH_INTERVAL_MS = key("seedlog.directory.epoch.interval.ms");

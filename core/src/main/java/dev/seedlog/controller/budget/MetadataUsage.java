@@ -5,6 +5,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.SupportedFeatures;
+import java.util.List;
 import java.util.Map;
 import org.pcollections.TreePMap;
 
@@ -18,6 +19,13 @@ public record MetadataUsage(TreePMap<MetadataAccount, Long> byAccount) {
 
     public long of(MetadataAccount account) {
         return byAccount.getOrDefault(account, 0L);
+    }
+
+    /** The ids of the brokers that have replicas. */
+    public List<Integer> holdersOfReplicas() {
+        return byAccount.tailMap(new MetadataAccount(MetadataAccount.Kind.REPLICAS, "")).keySet().stream()
+                .filter(account -> account.kind() == MetadataAccount.Kind.REPLICAS)
+                .map(account -> Integer.valueOf(account.name())).toList();
     }
 
     /** The usage after a record is applied to the image of this usage. */

@@ -1,5 +1,6 @@
 package dev.seedlog.controller.call;
 
+import dev.seedlog.base.config.Config;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
@@ -31,6 +32,9 @@ public interface ConfigSchema {
      * value in this node's properties, or the default.
      */
     @Nullable String effectiveTopicValue(ConfigsImage configs, String topic, String key);
+
+    /** The effective configuration of this node. The same object is returned while {@code configs} is the same. */
+    Config effectiveNodeConfig(ConfigsImage configs);
 
     /** All configurations of a topic, sorted by name, for the response of CreateTopics. Sensitive values are null. */
     List<CreatableTopicConfigs> effectiveTopicConfigs(ConfigsImage configs, TreePMap<String, String> ofTopic);

@@ -6,7 +6,6 @@ import dev.seedlog.controller.session.BrokerSessions;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
-import java.util.List;
 
 /** The state and the settings of the controller, as the handlers of its APIs see them. */
 public interface ControllerState {
@@ -23,8 +22,12 @@ public interface ControllerState {
 
     SupportedFeatures supported();
 
-    /** The node ids of the voters besides this controller. */
-    List<Integer> otherVoters();
+    Voters voters();
+
+    BalancerRequests balancer();
+
+    /** The balancer's settings in the latest image. */
+    BalancerSettings balancerSettings();
 
     BrokerSessions sessions();
 

@@ -12,6 +12,7 @@ import dev.seedlog.controller.call.TopicNames;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.machine.Rejection;
+import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.ConfigsImage;
 import dev.seedlog.metadata.MetadataImage;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -136,6 +138,7 @@ public final class AlterConfigsHandler {
                             .name(key).value(value).build());
                 }
             });
+            takeOverThrottles(resource, changes.keySet(), ofResource);
             records.addAll(ofResource);
             changes.forEach((key, value) -> validated = validated.with(resource, key, value));
             results.put(resource, Rejection.of(ErrorCode.NONE));
@@ -145,6 +148,15 @@ public final class AlterConfigsHandler {
                 throw e;
             }
             results.put(resource, e.rejection());
+        }
+    }
+
+    /** A rate that an operator sets is no longer the balancer's to remove, even if its value stays the same. */
+    private void takeOverThrottles(ConfigResource resource, Set<String> keys, RecordList ofResource) {
+        BalancerImage balancer = BalancerImage.of(image);
+        for (String key : resource.type() == ConfigResource.BROKER ? keys : List.<String>of()) {
+            balancer.recordsTo(balancer.withThrottle(new BalancerImage.Setting(resource, key), null))
+                    .forEach(ofResource::add);
         }
     }
 

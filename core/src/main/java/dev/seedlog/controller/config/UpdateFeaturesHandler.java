@@ -76,7 +76,8 @@ public final class UpdateFeaturesHandler {
         this.image = controller.image();
         this.supported = controller.supported();
         this.minInSyncReplicas = controller.settings().minInSyncReplicas();
-        this.otherVoters = controller.otherVoters();
+        this.otherVoters =
+                controller.voters().ids().stream().filter(id -> id != controller.settings().nodeId()).toList();
     }
 
     Decision<MetadataRecord, UpdateFeaturesResponse> decide(UpdateFeaturesRequest request, short version) {

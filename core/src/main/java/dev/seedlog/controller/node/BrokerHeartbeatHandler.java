@@ -20,6 +20,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.extension.DirectoryEpochsField;
 import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.extension.LogSizesWantedField;
 import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import dev.seedlog.wire.message.BrokerHeartbeatResponse;
 import dev.seedlog.wire.metadata.BrokerRegistrationChangeRecord;
@@ -101,6 +102,8 @@ public final class BrokerHeartbeatHandler {
                 .isCaughtUp(caughtUp)
                 .isFenced(next == BrokerState.FENCED || next == BrokerState.SHUTDOWN_NOW)
                 .shouldShutDown(next == BrokerState.SHUTDOWN_NOW)
+                .unknownTaggedFields(
+                        Extension.fields(sessions.storage().onHeartbeat(request) ? new LogSizesWantedField() : null))
                 .build();
         boolean settled = records.isEmpty() && session.isSettled(at.highWatermark());
         return settled ? Decision.immediate(response) : Decision.splittable(records, response);

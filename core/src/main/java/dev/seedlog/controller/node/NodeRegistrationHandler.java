@@ -8,6 +8,7 @@ import dev.seedlog.controller.call.SimpleControllerCall;
 import dev.seedlog.controller.partition.LeadershipChanges;
 import dev.seedlog.machine.Decision;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -96,6 +97,8 @@ public final class NodeRegistrationHandler {
         }
         RecordList records = new RecordList();
         new LeadershipChanges(image, schema).brokerUnregistered(broker.id()).forEach(records::add);
+        BalancerImage balancer = BalancerImage.of(image);
+        balancer.recordsTo(balancer.withMaintenance(broker.id(), false)).forEach(records::add);
         records.add(UnregisterBrokerRecord.builder().brokerId(broker.id()).brokerEpoch(broker.epoch()).build());
         return Decision.splittable(records.list(), UnregisterBrokerResponse.builder().build());
     }

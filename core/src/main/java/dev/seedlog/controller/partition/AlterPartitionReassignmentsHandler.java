@@ -2,6 +2,7 @@ package dev.seedlog.controller.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.controller.call.BalancerRequests;
 import dev.seedlog.controller.call.CallContext;
 import dev.seedlog.controller.call.ConfigSchema;
 import dev.seedlog.controller.call.ControllerCall;
@@ -18,6 +19,8 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
+import dev.seedlog.wire.extension.BalancerRequestField;
+import dev.seedlog.wire.extension.BalancerStatusWantedField;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -39,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Handles AlterPartitionReassignments, versions 0 and 1, and ListPartitionReassignments (KIP-455). The new replicas are
  * first added to the old ones. When enough replicas are in sync, the next ISR change removes the old ones ({@link
  * PartitionChangeBuilder}). Each partition is reassigned or rejected on its own.
+ *
+ * <p>A request with one of the balancer's fields goes to the {@link BalancerRequests} instead.
  */
 public final class AlterPartitionReassignmentsHandler {
 
@@ -54,8 +59,7 @@ public final class AlterPartitionReassignmentsHandler {
                     new SimpleControllerCall<>(Api.LIST_PARTITION_REASSIGNMENTS,
                             ListPartitionReassignmentsRequest::read,
                             ListPartitionReassignmentsResponse::read,
-                            (call, request) -> new AlterPartitionReassignmentsHandler(call.controller().image(),
-                                    call.controller().schema()).list(request),
+                            AlterPartitionReassignmentsHandler::list,
                             rejection -> ListPartitionReassignmentsResponse.builder()
                                     .errorCode(rejection.error().code())
                                     .errorMessage(rejection.message()).build(),
@@ -113,20 +117,14 @@ public final class AlterPartitionReassignmentsHandler {
             boolean mayChangeFactor) {
         IntList wanted = requireNonNull(asked.replicas());
         NewPartitions.requireValid(image.cluster(), wanted, 0);
-        int factor = without(partition.replicas(), partition.assignment().removing()).size();
+        int factor = partition.assignment().target().size();
         if (!mayChangeFactor && wanted.size() != factor) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR,
                     "The replication factor would change from "
                             + factor + " to " + wanted.size() + ".");
         }
-        List<Integer> removing = sorted(without(partition.replicas(), wanted));
-        // An earlier request's new replicas stay new, even if this one removes them, so a cancellation drops them.
-        List<Integer> added = without(wanted, partition.replicas());
-        added.addAll(partition.assignment().adding());
-        List<Integer> replicas = new ArrayList<>(wanted);
-        replicas.addAll(removing);
-        return changes.changer(topic, partition, image.cluster()::isActive)
-                .assignment(replicas, removing, sorted(added)).change(topic.id(), asked.partitionIndex());
+        NewPartitions.requireStaying(image, without(wanted, partition.replicas()));
+        return changes.reassigner(topic, partition, wanted).change(topic.id(), asked.partitionIndex());
     }
 
     /**
@@ -156,7 +154,15 @@ public final class AlterPartitionReassignmentsHandler {
                 .assignment(replicas, List.of(), List.of()).change(topic.id(), id);
     }
 
-    Decision<MetadataRecord, ListPartitionReassignmentsResponse> list(ListPartitionReassignmentsRequest request) {
+    private static Decision<MetadataRecord, ListPartitionReassignmentsResponse> list(CallContext call,
+            ListPartitionReassignmentsRequest request) {
+        return BalancerStatusWantedField.isIn(request) ? call.controller().balancer().describe(call.at())
+                : new AlterPartitionReassignmentsHandler(call.controller().image(), call.controller().schema())
+                        .list(request);
+    }
+
+    private Decision<MetadataRecord, ListPartitionReassignmentsResponse> list(
+            ListPartitionReassignmentsRequest request) {
         List<OngoingTopicReassignment> topics = new ArrayList<>();
         if (request.topics() == null) {
             for (TopicImage topic : image.topics().byId().values()) {
@@ -202,10 +208,6 @@ public final class AlterPartitionReassignmentsHandler {
         return kept;
     }
 
-    private static List<Integer> sorted(List<Integer> brokers) {
-        return brokers.stream().sorted().toList();
-    }
-
     /** Each partition gets the error of the request as well, because clients read it there. */
     private static final class Call
             extends ControllerCall<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> {
@@ -217,6 +219,10 @@ public final class AlterPartitionReassignmentsHandler {
         @Override
         protected Decision<MetadataRecord, AlterPartitionReassignmentsResponse> decide(
                 CallContext call, AlterPartitionReassignmentsRequest request) {
+            BalancerRequestField toBalancer = BalancerRequestField.in(request);
+            if (toBalancer != null) {
+                return call.controller().balancer().submit(toBalancer, call.at());
+            }
             return new AlterPartitionReassignmentsHandler(call.controller().image(), call.controller().schema())
                     .decide(request);
         }

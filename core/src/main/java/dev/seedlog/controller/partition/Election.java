@@ -1,7 +1,7 @@
 package dev.seedlog.controller.partition;
 
 /** The kinds of leader election. */
-enum Election {
+public enum Election {
     /** Elects the preferred leader if it is available; otherwise keeps the leader or elects another ISR member. */
     PREFERRED,
     /** Keeps the leader if it is available; otherwise elects the first available ISR member. */

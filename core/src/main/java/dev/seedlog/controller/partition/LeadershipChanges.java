@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.call.ConfigSchema;
+import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.DirectoryIds;
 import dev.seedlog.metadata.MetadataImage;
@@ -15,8 +16,10 @@ import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the partition changes after a broker has come or gone. */
@@ -29,6 +32,7 @@ public final class LeadershipChanges {
     private final MetadataImage image;
     private final ConfigSchema schema;
     private final PartitionChangeBuilder.Rules rules;
+    private final Set<Integer> inMaintenance;
     private @Nullable TopicRules lastAsked;
 
     /** The configurations of a topic that leader elections depend on. */
@@ -36,6 +40,12 @@ public final class LeadershipChanges {
     }
 
     public LeadershipChanges(MetadataImage image, ConfigSchema schema) {
+        this(image, schema, BalancerImage.of(image));
+    }
+
+    /** @param balancer has the brokers in maintenance, for a decision that changes them */
+    public LeadershipChanges(MetadataImage image, ConfigSchema schema, BalancerImage balancer) {
+        this.inMaintenance = balancer.inMaintenance();
         this.image = image;
         this.schema = schema;
         this.rules = new PartitionChangeBuilder.Rules(image.metadataVersion(),
@@ -129,9 +139,25 @@ public final class LeadershipChanges {
         }
     }
 
-    /** Elects leaders for partitions without one, because a broker is available again. */
+    /** Elects leaders for partitions without one or with one in maintenance, because a broker is available again. */
     public List<MetadataRecord> brokerLive(int broker) {
-        return changes(partition -> !partition.hasLeader(), -1, broker, List.of());
+        return changes(partition -> !partition.hasLeader() || inMaintenance.contains(partition.leader()), -1, broker,
+                List.of());
+    }
+
+    /** Moves leaderships off brokers in maintenance, and back to a broker whose maintenance has ended. */
+    public List<MetadataRecord> maintenanceChanged(int broker) {
+        List<MetadataRecord> records = new ArrayList<>();
+        for (TopicImage topic : image.topics().byId().values()) {
+            topic.partitions().forEach((number, partition) -> {
+                if (partition.hasLeader() && partition.isr().containsInt(broker)) {
+                    add(records, changer(topic, partition, image.cluster()::isActive)
+                            .election(partition.preferredLeader() == broker ? Election.PREFERRED : Election.ONLINE)
+                            .change(topic.id(), number));
+                }
+            });
+        }
+        return records;
     }
 
     /** Handles the loss of a log directory. */
@@ -213,7 +239,7 @@ public final class LeadershipChanges {
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
         PartitionChangeBuilder changer = new PartitionChangeBuilder(partition, rules,
                 id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()));
-        changer.election(election(topic, partition)).directory(broker, directory)
+        changer.leadsLast(inMaintenance::contains).election(election(topic, partition)).directory(broker, directory)
                 .isr(online ? partition.isr() : without(partition.isr(), broker));
         return changer.uncleanShutdown(isIncomplete ? List.of(broker) : List.of())
                 .change(topic.id(), partitionId);
@@ -240,8 +266,19 @@ public final class LeadershipChanges {
     }
 
     /** Starts a change of a partition. Leaders must be active brokers whose directory is online. */
-    PartitionChangeBuilder changer(TopicImage topic, PartitionImage partition, IntPredicate active) {
-        return new PartitionChangeBuilder(partition, rules, inOnlineDirectory(partition, active), minIsr(topic.name()));
+    public PartitionChangeBuilder changer(TopicImage topic, PartitionImage partition, IntPredicate active) {
+        return new PartitionChangeBuilder(partition, rules, inOnlineDirectory(partition, active), minIsr(topic.name()))
+                .leadsLast(inMaintenance::contains);
+    }
+
+    /** Starts a reassignment to these replicas, or changes the target of the one in progress (KIP-455). */
+    public PartitionChangeBuilder reassigner(TopicImage topic, PartitionImage partition, IntList wanted) {
+        List<Integer> removing = partition.replicas().stream().filter(id -> !wanted.containsInt(id)).sorted().toList();
+        // An earlier request's new replicas stay new, even if this one removes them, so a cancellation drops them.
+        List<Integer> adding = Stream.concat(wanted.stream().filter(id -> !partition.replicas().containsInt(id)),
+                partition.assignment().adding().stream()).sorted().toList();
+        return changer(topic, partition, image.cluster()::isActive)
+                .assignment(Stream.concat(wanted.stream(), removing.stream()).toList(), removing, adding);
     }
 
     /** The active brokers whose replica of this partition is in an online directory. */
@@ -257,7 +294,8 @@ public final class LeadershipChanges {
         return rulesOf(topic).uncleanElectionEnabled;
     }
 
-    private int minIsr(String topic) {
+    /** The effective {@code min.insync.replicas} of a topic. */
+    public int minIsr(String topic) {
         return rulesOf(topic).minIsr;
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: without an unclean leader election, the leader has every acknowledged record: it is an ISR member or,
  * if the ISR is empty, an eligible leader replica.
  */
-final class PartitionChangeBuilder {
+public final class PartitionChangeBuilder {
 
     /**
      * The settings that all partitions of a change share.
@@ -42,6 +42,7 @@ final class PartitionChangeBuilder {
     private Election election = Election.ONLINE;
     private List<Integer> uncleanShutdown = List.of();
     private IntPredicate incompleteMayLead = broker -> false;
+    private IntPredicate leadsLast = broker -> false;
     private LeaderRecoveryState targetRecovery;
     private int movedReplica = PartitionImage.NO_LEADER;
     @LateInit
@@ -77,18 +78,18 @@ final class PartitionChangeBuilder {
         this.targetRecovery = partition.recovery();
     }
 
-    PartitionChangeBuilder election(Election kind) {
+    public PartitionChangeBuilder election(Election kind) {
         election = kind;
         return this;
     }
 
-    PartitionChangeBuilder isr(List<Integer> wanted) {
+    public PartitionChangeBuilder isr(List<Integer> wanted) {
         isr = wanted;
         return this;
     }
 
     /** Sets the replicas, and which of them a reassignment adds and removes. */
-    PartitionChangeBuilder assignment(List<Integer> wanted, List<Integer> toRemove, List<Integer> toAdd) {
+    public PartitionChangeBuilder assignment(List<Integer> wanted, List<Integer> toRemove, List<Integer> toAdd) {
         replicas = wanted;
         removing = toRemove;
         adding = toAdd;
@@ -119,8 +120,14 @@ final class PartitionChangeBuilder {
         return this;
     }
 
+    /** Sets the brokers in maintenance. They lead only while no other replica with every record can. */
+    PartitionChangeBuilder leadsLast(IntPredicate isInMaintenance) {
+        leadsLast = isInMaintenance;
+        return this;
+    }
+
     /** The change record, or null if nothing changes. */
-    @Nullable MetadataRecord change(Uuid topicId, int partitionId) {
+    public @Nullable MetadataRecord change(Uuid topicId, int partitionId) {
         completeReassignment();
         chooseEligible();
         elect();
@@ -208,16 +215,10 @@ final class PartitionChangeBuilder {
      * first live replica, if it is allowed. Replicas that a reassignment adds come last, because they may be empty.
      */
     private int electLeader() {
-        if (election == Election.PREFERRED && !replicas.isEmpty() && isClean(replicas.get(0))) {
-            return replicas.get(0);
-        }
-        if (partition.hasLeader() && isClean(partition.leader())) {
-            return partition.leader();
-        }
-        for (int replica : replicas) {
-            if (isClean(replica)) {
-                return replica;
-            }
+        int clean = firstOf(replica -> isClean(replica) && !leadsLast.test(replica));
+        clean = clean == PartitionImage.NO_LEADER ? firstOf(this::isClean) : clean;
+        if (clean != PartitionImage.NO_LEADER) {
+            return clean;
         }
         if (lastLeaderMayLead()) {
             electedUncleanly = true;
@@ -232,6 +233,17 @@ final class PartitionChangeBuilder {
             return chosen.orElse(PartitionImage.NO_LEADER);
         }
         return PartitionImage.NO_LEADER;
+    }
+
+    /** The preferred leader in its election, else the present leader, else the first replica that is suitable. */
+    private int firstOf(IntPredicate isSuitable) {
+        if (election == Election.PREFERRED && !replicas.isEmpty() && isSuitable.test(replicas.get(0))) {
+            return replicas.get(0);
+        }
+        if (partition.hasLeader() && isSuitable.test(partition.leader())) {
+            return partition.leader();
+        }
+        return replicas.stream().filter(isSuitable::test).findFirst().orElse(PartitionImage.NO_LEADER);
     }
 
     private boolean isClean(int replica) {

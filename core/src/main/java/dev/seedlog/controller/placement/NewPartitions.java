@@ -2,6 +2,7 @@ package dev.seedlog.controller.placement;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.DirectoryIds;
@@ -10,8 +11,8 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /** Creates partitions from automatic or manual replica assignments. */
@@ -21,26 +22,35 @@ public final class NewPartitions {
     }
 
     /**
-     * A partition with these replicas. The active ones are the ISR, and the first of them is the leader.
+     * A partition with these replicas. The active ones are the ISR, and the first of them that is not in
+     * maintenance is the leader.
      *
      * @param ifNoneLive the error if no replica is active
      */
     public static PartitionImage create(MetadataImage image, IntList replicas, ErrorCode ifNoneLive, int partitionId) {
-        int[] isr = new int[replicas.size()];
-        int live = 0;
-        List<Uuid> directories = new ArrayList<>();
-        for (int broker : replicas) {
-            if (image.cluster().isActive(broker)) {
-                isr[live++] = broker;
-            }
-            directories.add(directory(image, broker));
-        }
-        if (live == 0) {
+        requireStaying(image, replicas);
+        BalancerImage balancer = BalancerImage.of(image);
+        List<Integer> isr = replicas.stream().filter(image.cluster()::isActive)
+                .sorted(Comparator.comparing(balancer::isInMaintenance)).toList();
+        if (isr.isEmpty()) {
             throw new RejectedException(ifNoneLive, "All brokers of partition " + partitionId + ", " + replicas
                     + ", are fenced or in controlled shutdown.");
         }
-        IntList liveReplicas = IntList.of(Arrays.copyOf(isr, live));
-        return PartitionImage.created(ReplicaAssignment.of(replicas, directories), liveReplicas);
+        List<Uuid> directories = replicas.stream().map(broker -> directory(image, broker)).toList();
+        return PartitionImage.created(ReplicaAssignment.of(replicas, directories), IntList.copyOf(isr));
+    }
+
+    /**
+     * Rejects new replicas on a broker that is being emptied.
+     *
+     * @throws RejectedException with INVALID_REPLICA_ASSIGNMENT
+     */
+    public static void requireStaying(MetadataImage image, List<Integer> brokers) {
+        for (int broker : brokers) {
+            if (BalancerImage.of(image).isDecommissioning(broker)) {
+                throw invalid("Broker " + broker + " is being decommissioned, so it gets no new replicas.");
+            }
+        }
     }
 
     /** The directory of a new replica on a broker. */

@@ -2,87 +2,67 @@ package dev.seedlog.controller.placement;
 
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.machine.RejectedException;
-import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Selects the brokers of new partitions. Leaders rotate over the racks, and within a rack over its brokers. The other
- * replicas use the following racks, so that no rack gets a second replica before every rack has one. Fenced brokers are
- * used last and never as leaders. The start positions are random, and change after as many partitions as there are
- * active brokers, so that followers are spread as well.
+ * Selects the brokers of a topic's new partitions. Each replica goes to a rack with the fewest replicas of its
+ * partition, and there to a broker with the fewest of its topic. The remainder, which cannot be divided evenly, goes to
+ * the brokers with the fewest replicas of all topics. Other ties are broken at random, so that the followers of a
+ * failed leader are on many brokers. Fenced brokers are used last in their rack, and never as leaders.
  */
 public final class ReplicaPlacer {
-
-    private static final class Rack {
-        private final BrokerRing live = new BrokerRing();
-        private final BrokerRing fenced = new BrokerRing();
-
-        int next(int round) {
-            int broker = live.next(round);
-            return broker >= 0 ? broker : fenced.next(round);
-        }
-    }
-
+    private final ReplicaRoom room;
     private final RandomSource random;
-    private final List<Rack> racks;
-    private final List<UsableBroker> brokers;
-    private final int liveCount;
-    /** Increases with each partition. A ring skips the rounds that it did not take part in. */
-    private int round;
-    private int sinceShuffle;
-    private int firstRack;
+    private final Map<Integer, Integer> replicas = new TreeMap<>();
+    private final Map<Integer, Integer> leaders = new TreeMap<>();
 
-    private ReplicaPlacer(RandomSource random, List<UsableBroker> brokers) {
+    /** @param existing the partitions that the topic has already */
+    public ReplicaPlacer(Collection<PartitionImage> existing, ReplicaRoom room, RandomSource random) {
+        this.room = room;
         this.random = random;
-        Map<String, Rack> byName = new TreeMap<>();
-        int live = 0;
-        for (UsableBroker broker : brokers) {
-            // Brokers with the same broker.rack form a rack.
-            Rack rack = byName.computeIfAbsent(broker.rack(), name -> new Rack());
-            (broker.fenced() ? rack.fenced : rack.live).add(broker.id());
-            live += broker.fenced() ? 0 : 1;
-        }
-        racks = new ArrayList<>(byName.values());
-        this.brokers = brokers;
-        liveCount = live;
+        existing.forEach(partition -> count(partition.assignment().target()));
     }
 
     /**
-     * Places partitions, and takes their room. The rotation begins again when a broker is full.
+     * Places partitions, and takes their room.
      *
      * @return the brokers of each partition, leader first
      * @throws RejectedException with INVALID_REPLICATION_FACTOR if there are not enough brokers
      */
-    public static List<IntList> place(ClusterImage cluster, int partitions, int replicationFactor, ReplicaRoom room,
-            RandomSource random) {
-        List<UsableBroker> all = UsableBroker.of(cluster);
-        ReplicaPlacer placer = new ReplicaPlacer(random, all);
-        placer.requireEnoughBrokers(replicationFactor);
-        placer.begin();
+    public List<IntList> place(MetadataImage image, int partitions, int replicationFactor) {
+        List<UsableBroker> all = UsableBroker.of(image);
+        requireEnoughBrokers(all, replicationFactor);
         List<IntList> placed = new ArrayList<>(partitions);
-        for (int i = 0; i < partitions; i++) {
-            List<UsableBroker> selected = room.select(all, replicationFactor);
-            if (!selected.equals(placer.brokers)) {
-                placer = new ReplicaPlacer(random, selected);
-                placer.begin();
-            }
-            placed.add(placer.next(replicationFactor));
-            room.take(placed.get(i));
+        for (int left = partitions; left > 0; left--) {
+            List<UsableBroker> brokers = new ArrayList<>(room.select(all, replicationFactor));
+            Shuffle.shuffle(brokers, random);
+            Comparator<UsableBroker> byLoad = Comparator.comparingInt(broker -> replicas.getOrDefault(broker.id(), 0));
+            boolean isRemainder = (long) (left - 1) * replicationFactor < brokers.size();
+            IntList next = next(brokers, replicationFactor,
+                    isRemainder ? byLoad.thenComparingLong(broker -> room.replicasOf(broker.id())) : byLoad);
+            count(next);
+            room.take(next);
+            placed.add(next);
         }
         return placed;
     }
 
-    private void requireEnoughBrokers(int replicationFactor) {
+    private static void requireEnoughBrokers(List<UsableBroker> brokers, int replicationFactor) {
         if (replicationFactor <= 0) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR,
                     "Replication factor " + replicationFactor + " is not positive.");
         }
-        if (liveCount == 0) {
+        if (brokers.stream().allMatch(UsableBroker::fenced)) {
             throw new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, "Unable to replicate the partition "
                     + replicationFactor + " time(s): all brokers are fenced or cordoned.");
         }
@@ -93,53 +73,30 @@ public final class ReplicaPlacer {
         }
     }
 
-    private void begin() {
-        for (Rack rack : racks) {
-            rack.live.begin(random);
-            rack.fenced.begin(random);
+    /** @param shuffled the first of equal brokers is chosen */
+    private IntList next(List<UsableBroker> shuffled, int replicationFactor, Comparator<UsableBroker> byLoad) {
+        Comparator<UsableBroker> asLeader = Comparator.comparing(UsableBroker::fenced)
+                .thenComparingInt(broker -> leaders.getOrDefault(broker.id(), 0));
+        List<UsableBroker> chosen = new ArrayList<>(List.of(Collections.min(shuffled, asLeader.thenComparing(byLoad))));
+        Map<String, Integer> inRack = new TreeMap<>();
+        Comparator<UsableBroker> asFollower =
+                Comparator.<UsableBroker>comparingInt(broker -> inRack.getOrDefault(broker.rack(), 0))
+                        .thenComparing(UsableBroker::fenced).thenComparing(byLoad);
+        List<UsableBroker> rest = new ArrayList<>(shuffled);
+        while (chosen.size() < replicationFactor) {
+            UsableBroker last = chosen.get(chosen.size() - 1);
+            rest.remove(last);
+            inRack.merge(last.rack(), 1, Integer::sum);
+            chosen.add(Collections.min(rest, asFollower));
         }
-        firstRack = random.nextInt(racks.size());
+        // Otherwise an empty broker would lead each new topic that has one partition.
+        Collections.swap(chosen, 0, chosen.indexOf(
+                Collections.min(chosen, asLeader.thenComparingInt(shuffled::indexOf))));
+        return IntList.of(chosen.stream().mapToInt(UsableBroker::id).toArray());
     }
 
-    private IntList next(int replicationFactor) {
-        if (sinceShuffle == liveCount) {
-            shuffle();
-            sinceShuffle = 0;
-        }
-        int[] replicas = new int[replicationFactor];
-        int leaderRack = firstRack;
-        while (true) {
-            replicas[0] = racks.get(leaderRack).live.next(round);
-            if (replicas[0] >= 0) {
-                break;
-            }
-            leaderRack = (leaderRack + 1) % racks.size();
-        }
-        // The leader's own rack is skipped once. If the leader came from a later rack, the first is used again.
-        boolean passedOver = false;
-        int rack = firstRack;
-        for (int placed = 1; placed < replicationFactor;) {
-            if (rack == leaderRack && !passedOver) {
-                passedOver = true;
-            } else {
-                int broker = racks.get(rack).next(round);
-                if (broker >= 0) {
-                    replicas[placed++] = broker;
-                }
-            }
-            rack = (rack + 1) % racks.size();
-        }
-        round++;
-        sinceShuffle++;
-        firstRack = (firstRack + 1) % racks.size();
-        return IntList.of(replicas);
-    }
-
-    private void shuffle() {
-        Shuffle.shuffle(racks, random);
-        for (Rack rack : racks) {
-            rack.live.shuffle(random);
-            rack.fenced.shuffle(random);
-        }
+    private void count(IntList brokers) {
+        brokers.forEach(broker -> replicas.merge(broker, 1, Integer::sum));
+        leaders.merge(brokers.getInt(0), 1, Integer::sum);
     }
 }

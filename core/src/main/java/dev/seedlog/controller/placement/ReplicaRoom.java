@@ -7,6 +7,7 @@ import dev.seedlog.wire.IntList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongUnaryOperator;
 
@@ -14,10 +15,12 @@ import java.util.function.LongUnaryOperator;
 public final class ReplicaRoom {
     private final IntToLongFunction limits;
     private final MetadataUsage usage;
+    private final IntPredicate hasFullDisks;
     private final Map<Integer, Long> placed = new TreeMap<>();
 
     /** @param limits the limit of replicas, by broker id */
-    public ReplicaRoom(IntToLongFunction limits, MetadataUsage usage) {
+    public ReplicaRoom(IntToLongFunction limits, MetadataUsage usage, IntPredicate hasFullDisks) {
+        this.hasFullDisks = hasFullDisks;
         this.limits = limits;
         this.usage = usage;
     }
@@ -28,11 +31,15 @@ public final class ReplicaRoom {
     }
 
     /**
-     * The brokers for the next partition: those with room, if possible outside the administrators' reserve. If they
-     * would make the partition less safe, all brokers are returned, and the {@link MetadataBudget} names the full one.
+     * The brokers for the next partition: those with room, if possible outside the administrators' reserve and on disks
+     * that are not full. If they would make the partition less safe, all brokers are returned, and the {@link MetadataBudget} names the full one.
      */
     List<UsableBroker> select(List<UsableBroker> all, int replicationFactor) {
         List<UsableBroker> withRoom = below(MetadataBudget::withoutReserve, all);
+        List<UsableBroker> withSpace = withRoom.stream().filter(broker -> !hasFullDisks.test(broker.id())).toList();
+        if (isAsSafe(withSpace, all, replicationFactor)) {
+            return withSpace;
+        }
         if (isAsSafe(withRoom, all, replicationFactor)) {
             return withRoom;
         }
@@ -42,11 +49,22 @@ public final class ReplicaRoom {
 
     private List<UsableBroker> below(LongUnaryOperator partOfLimit, List<UsableBroker> all) {
         return all.stream()
-                .filter(broker -> replicasOf(broker.id()) < partOfLimit.applyAsLong(limits.applyAsLong(broker.id())))
+                .filter(broker -> replicasOf(broker.id()) < partOfLimit.applyAsLong(limitOf(broker.id())))
                 .toList();
     }
 
-    private long replicasOf(int broker) {
+    /** The number of replicas that a broker can hold. */
+    public long limitOf(int broker) {
+        return limits.applyAsLong(broker);
+    }
+
+    /** The brokers that have replicas, registered or not. */
+    public List<Integer> holders() {
+        return usage.holdersOfReplicas();
+    }
+
+    /** The replicas of a broker, including those that reassignments add and remove. */
+    public long replicasOf(int broker) {
         return usage.of(MetadataAccount.replicasOf(broker)) + placed.getOrDefault(broker, 0L);
     }
 

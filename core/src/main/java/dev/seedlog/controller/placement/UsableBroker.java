@@ -1,7 +1,8 @@
 package dev.seedlog.controller.placement;
 
+import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
-import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,15 +16,15 @@ import java.util.List;
 record UsableBroker(int id, String rack, boolean fenced) {
 
     /**
-     * The brokers that can get new replicas, by id. Those in controlled shutdown or with only cordoned directories are
-     * excluded.
+     * The brokers that can get new replicas, by id. Those that shut down, are being decommissioned or have only cordoned
+     * directories are excluded.
      */
-    static List<UsableBroker> of(ClusterImage cluster) {
+    static List<UsableBroker> of(MetadataImage image) {
+        BalancerImage balancer = BalancerImage.of(image);
         List<UsableBroker> usable = new ArrayList<>();
-        for (BrokerImage broker : cluster.brokers().values()) {
+        for (BrokerImage broker : image.cluster().brokers().values()) {
             boolean shuttingDown = broker.inControlledShutdown() && !broker.fenced();
-            boolean allCordoned = !broker.logDirs().isEmpty() && broker.cordonedLogDirs().containsAll(broker.logDirs());
-            if (!shuttingDown && !allCordoned) {
+            if (!shuttingDown && !broker.isCordoned() && !balancer.isDecommissioning(broker.id())) {
                 usable.add(new UsableBroker(broker.id(), broker.rack() == null ? "" : broker.rack(), broker.fenced()));
             }
         }

@@ -22,6 +22,7 @@ public final class BrokerSessions {
     private final long timeoutNanos;
     private final RepeatedEvents absences = new RepeatedEvents(LOG::warn);
     private final Map<Integer, BrokerSession> sessions = new TreeMap<>();
+    private final StorageReports storage = new StorageReports();
     private boolean fencedEarly;
     private long fencedEarlyNanos;
     private long registrationNanos;
@@ -32,7 +33,19 @@ public final class BrokerSessions {
 
     public void clear() {
         sessions.clear();
+        storage.clear();
         fencedEarly = false;
+    }
+
+    /** The figures of disks and logs from the heartbeats. */
+    public StorageReports storage() {
+        return storage;
+    }
+
+    /** The time since a broker's last heartbeat, or since this controller has become active. */
+    public long silenceNanos(int brokerId, long nowNanos) {
+        BrokerSession session = sessions.get(brokerId);
+        return session == null ? 0 : nowNanos - session.lastContactNanos();
     }
 
     /** Starts a full session for every broker, because heartbeats are lost without a controller. */
@@ -60,6 +73,7 @@ public final class BrokerSessions {
     /** Starts a full session for a newly registered process. */
     public void begin(int brokerId) {
         sessions.put(brokerId, new BrokerSession(registrationNanos));
+        storage.forget(brokerId);
     }
 
     /** The session of a registered broker. */
@@ -68,7 +82,7 @@ public final class BrokerSessions {
     }
 
     /** The session of a broker whose process has sent a heartbeat to this controller; otherwise null. */
-    @Nullable BrokerSession heard(int brokerId) {
+    public @Nullable BrokerSession heard(int brokerId) {
         BrokerSession session = sessions.get(brokerId);
         return session != null && session.isHeard() ? session : null;
     }
@@ -76,6 +90,7 @@ public final class BrokerSessions {
     /** Removes the session of an unregistered broker. */
     public void end(int brokerId) {
         sessions.remove(brokerId);
+        storage.forget(brokerId);
     }
 
     /**

@@ -120,8 +120,8 @@ public final class CreatePartitionsHandler {
     }
 
     private List<IntList> place(TopicImage topic, int count) {
-        return ReplicaPlacer.place(image.cluster(), count - topic.partitionCount(), replicationFactor(topic), room,
-                random);
+        return new ReplicaPlacer(topic.partitions().values(), room, random).place(image,
+                count - topic.partitionCount(), replicationFactor(topic));
     }
 
     private List<IntList> assigned(TopicImage topic, CreatePartitionsTopic asked) {

@@ -164,7 +164,7 @@ public final class CreateTopicsHandler {
         records.reserve(count);
         quota.requireWithinRate();
         Map<Integer, PartitionImage> partitions = new TreeMap<>();
-        for (IntList replicas : ReplicaPlacer.place(image.cluster(), count, factor, room, random)) {
+        for (IntList replicas : new ReplicaPlacer(List.of(), room, random).place(image, count, factor)) {
             int id = partitions.size();
             partitions.put(id, NewPartitions.create(image, replicas, ErrorCode.INVALID_REPLICATION_FACTOR, id));
         }

@@ -31,6 +31,7 @@ public final class LogDeleter {
     /** The removals of directories whose new names are durable. Each turn does one, because thousands may be due. */
     private final ArrayDeque<Runnable> removals = new ArrayDeque<>();
     private final Timer nextRemoval;
+    private long pendingBytes;
 
     /**
      * Creates it for the logs of a context.
@@ -51,12 +52,21 @@ public final class LogDeleter {
      * @param withTopic whether the topic was deleted, so that nobody needs the files that were set aside
      */
     void delete(PartitionLog log, boolean withTopic) {
+        long sizeBytes = log.sizeBytes();
         close(log);
         String renamed = context.health().directory() + "/" + LogFileNames.deletedDirectory(log.partition(),
                 uniqueId());
         rename(log.directory(), renamed, "deleting ");
-        context.timers().create("log directory delete", () -> deleteRenamed(renamed, withTopic))
-                .startIn(Math.min(log.config().fileDeleteDelayMs(), Long.MAX_VALUE / NANOS_PER_MS) * NANOS_PER_MS);
+        pendingBytes += sizeBytes;
+        context.timers().create("log directory delete", () -> {
+            pendingBytes -= sizeBytes;
+            deleteRenamed(renamed, withTopic);
+        }).startIn(Math.min(log.config().fileDeleteDelayMs(), Long.MAX_VALUE / NANOS_PER_MS) * NANOS_PER_MS);
+    }
+
+    /** The size of the deleted logs whose delay has not ended. */
+    public long pendingBytes() {
+        return pendingBytes;
     }
 
     private void close(PartitionLog log) {

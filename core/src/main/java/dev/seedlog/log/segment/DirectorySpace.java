@@ -39,6 +39,7 @@ public final class DirectorySpace {
     private final DirectoryHealth health;
     private final DirectoryLimits limits;
     private Runnable onChange = () -> {};
+    private long totalBytes;
     private long reserveBytes;
     /** The last measurement, less the bytes that were taken and are not part of it. */
     private long freeBytes = Long.MAX_VALUE;
@@ -64,8 +65,9 @@ public final class DirectorySpace {
         long usableBytes;
         try {
             usableBytes = disk.usableBytes(directory());
+            totalBytes = disk.totalBytes(directory());
             reserveBytes = limits.reserveBytes() != DERIVED_RESERVE ? limits.reserveBytes()
-                    : Math.min(MAX_DERIVED_BYTES, disk.totalBytes(directory()) / DERIVED_PART);
+                    : Math.min(MAX_DERIVED_BYTES, totalBytes / DERIVED_PART);
         } catch (DiskException e) {
             LOG.debug("Log directory {}: its free space is unknown: {}", directory(), e.getMessage());
             return;
@@ -151,6 +153,11 @@ public final class DirectorySpace {
     /** The reserve; 0 if there is none, and before the first measurement. */
     public long reserveBytes() {
         return reserveBytes;
+    }
+
+    /** The size of the volume; 0 before the first measurement. */
+    public long totalBytes() {
+        return totalBytes;
     }
 
     /** An estimate of the free space. */

@@ -1,5 +1,6 @@
 package dev.seedlog.server.config;
 
+import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
@@ -27,6 +28,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerConfigSchema.class);
 
     private final EffectiveTopicConfigs effective;
+    private final EffectiveBrokerConfigs ofNode;
     private final ConfigDescriber describer;
     private final TieredTopicValidator tiering;
     private final NodeConfig node;
@@ -34,6 +36,7 @@ public final class BrokerConfigSchema implements ConfigSchema {
     /** Uses the node's properties as defaults. */
     public BrokerConfigSchema(NodeConfig node) {
         this.effective = new EffectiveTopicConfigs(node);
+        this.ofNode = new EffectiveBrokerConfigs(node);
         this.describer = new ConfigDescriber(node);
         this.tiering = new TieredTopicValidator(effective, node.hasTieredStorage());
         this.node = node;
@@ -124,6 +127,11 @@ public final class BrokerConfigSchema implements ConfigSchema {
     @Override
     public @Nullable String effectiveTopicValue(ConfigsImage configs, String topic, String key) {
         return ConfigTexts.of(effective.of(configs, topic).value(ConfigDefinition.TOPIC.key(key)));
+    }
+
+    @Override
+    public Config effectiveNodeConfig(ConfigsImage configs) {
+        return ofNode.of(configs);
     }
 
     @Override

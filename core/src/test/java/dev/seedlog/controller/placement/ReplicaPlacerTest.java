@@ -9,11 +9,13 @@ import dev.seedlog.env.SeededRandom;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
+import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -22,6 +24,7 @@ import org.pcollections.TreePMap;
 
 class ReplicaPlacerTest {
     private static final int FULL = 99;
+    private static final int FULL_DISK = 98;
 
     private TreePMap<Integer, BrokerImage> brokers = TreePMap.empty();
 
@@ -118,14 +121,66 @@ class ReplicaPlacerTest {
         assertTrue(place(6, 2).stream().allMatch(replicas -> replicas.contains(FULL)));
     }
 
+    @Test
+    void aFullDiskGetsReplicasOnlyIfThereAreTooFewOthers() {
+        add(0, null, false);
+        add(1, null, false);
+        add(FULL_DISK, null, false);
+
+        assertTrue(place(6, 2).stream().noneMatch(replicas -> replicas.contains(FULL_DISK)));
+        assertTrue(place(6, 3).stream().allMatch(replicas -> replicas.contains(FULL_DISK)));
+    }
+
+    @Test
+    void smallTopicsFillAnEmptyBrokerWithoutAllBeingLedByIt() {
+        ReplicaRoom room = room();
+        for (int id = 0; id < 5; id++) {
+            add(id, null, false);
+        }
+        for (int i = 0; i < 100; i++) {
+            room.take(IntList.of(0, 1, 2, 3));
+        }
+
+        List<IntList> placed = IntStream.range(0, 30).mapToObj(topic -> place(1, 3, room).get(0)).toList();
+
+        assertEquals(List.of(115L, 115L, 115L, 115L, 30L), IntStream.range(0, 5).mapToObj(room::replicasOf).toList());
+        assertTrue(placed.stream().filter(replicas -> replicas.getInt(0) == 4).count() < 20);
+    }
+
+    @Test
+    void aLargeTopicIsEvenWhateverTheLoad() {
+        ReplicaRoom room = room();
+        for (int id = 0; id < 4; id++) {
+            add(id, null, false);
+        }
+        for (int i = 0; i < 100; i++) {
+            room.take(IntList.of(0, 1, 2));
+        }
+
+        place(41, 1, room);
+
+        assertEquals(List.of(110L, 110L, 110L, 11L), IntStream.range(0, 4).mapToObj(room::replicasOf).toList());
+    }
+
     private ErrorCode rejected(int factor) {
         return assertThrows(RejectedException.class, () -> place(1, factor)).rejection().error();
     }
 
     private List<IntList> place(int partitions, int factor) {
-        return ReplicaPlacer.place(new ClusterImage(brokers, TreePMap.empty()), partitions, factor,
-                new ReplicaRoom(broker -> broker == FULL ? 0 : Long.MAX_VALUE, MetadataUsage.EMPTY),
-                new SeededRandom(7));
+        return place(partitions, factor, room());
+    }
+
+    private static ReplicaRoom room() {
+        return new ReplicaRoom(broker -> broker == FULL ? 0 : Long.MAX_VALUE, MetadataUsage.EMPTY,
+                broker -> broker == FULL_DISK);
+    }
+
+    private List<IntList> place(int partitions, int factor, ReplicaRoom room) {
+        MetadataImage empty = MetadataImage.EMPTY;
+        return new ReplicaPlacer(List.of(), room, new SeededRandom(7 + room.replicasOf(1))).place(
+                new MetadataImage(empty.features(), new ClusterImage(brokers, TreePMap.empty()), empty.topics(),
+                        empty.configs(), -1, empty.security(), empty.storage()),
+                partitions, factor);
     }
 
     private void add(int id, String rack, boolean fenced) {

@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
                     + " deterministic, 5 the command itself failed."})
 @Sections({@Section(title = "Run", commands = {"start", "cluster"}),
     @Section(title = "Topics and records", commands = {"topic", "produce", "consume", "group"}),
-    @Section(title = "Operate a cluster", commands = {"status", "broker", "config", "user", "acl", "tier", "migrate"}),
+    @Section(title = "Operate a cluster",
+            commands = {"status", "broker", "balance", "config", "user", "acl", "tier", "migrate"}),
     @Section(title = "Prepare and repair disks", commands = {"format", "info", "random-uuid", "recover", "give-up"}),
     @Section(title = "Test", commands = {"sim", "replay", "storm", "workload", "check"})})
 @Examples({"seedlog start",

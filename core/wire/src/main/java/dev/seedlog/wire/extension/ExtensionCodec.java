@@ -61,6 +61,15 @@ final class ExtensionCodec {
         return entries;
     }
 
+    /** A count that is too large ends with the bytes, because each entry has some. */
+    static <T> List<T> readCountedEntries(WireReader in, Function<WireReader, T> reader) {
+        List<T> entries = new ArrayList<>();
+        for (int left = in.readInt32("count"); left > 0; left--) {
+            entries.add(reader.apply(in));
+        }
+        return entries;
+    }
+
     static BufferSlice readBytes(WireReader in) {
         return in.readUnknownTag(0).data();
     }

@@ -1,10 +1,13 @@
 package dev.seedlog.cli.admin;
 
+import dev.seedlog.cli.balance.BrokerDecommission;
+import dev.seedlog.cli.balance.BrokerMaintenance;
 import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The commands for one node of a running cluster. */
-@Command(name = "broker", description = "Prepares the stop of a node.", subcommands = {BrokerCanStop.class})
+@Command(name = "broker", description = "Prepares the stop or the removal of a node.",
+        subcommands = {BrokerCanStop.class, BrokerMaintenance.class, BrokerDecommission.class})
 public final class BrokerCommand extends CommandGroup {
 
     BrokerCommand() {

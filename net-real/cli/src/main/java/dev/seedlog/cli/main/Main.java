@@ -14,6 +14,7 @@ import dev.seedlog.cli.admin.ConfigCommand;
 import dev.seedlog.cli.admin.GroupCommand;
 import dev.seedlog.cli.admin.StatusCommand;
 import dev.seedlog.cli.admin.UserCommand;
+import dev.seedlog.cli.balance.BalanceCommand;
 import dev.seedlog.cli.client.ProcessTerminal;
 import dev.seedlog.cli.client.Terminal;
 import dev.seedlog.cli.client.TerminalCommand;
@@ -56,6 +57,7 @@ public final class Main {
         commands.put("config", () -> TerminalCommand.commandLine(ConfigCommand.class, terminal));
         commands.put("status", () -> TerminalCommand.commandLine(StatusCommand.class, terminal));
         commands.put("broker", () -> TerminalCommand.commandLine(BrokerCommand.class, terminal));
+        commands.put("balance", () -> TerminalCommand.commandLine(BalanceCommand.class, terminal));
         commands.put("tier", () -> TerminalCommand.commandLine(TierCommand.class, terminal));
         commands.put("migrate", () -> TerminalCommand.commandLine(MigrateCommand.class, terminal));
         commands.put("format", FormatCommand::new);

@@ -1,12 +1,14 @@
 package dev.seedlog.cli.records;
 
+import dev.seedlog.cli.balance.TopicMovePartition;
+import dev.seedlog.cli.balance.TopicReplicationFactor;
 import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The commands for topics. */
-@Command(name = "topic", description = "Creates, lists, describes and deletes topics.",
+@Command(name = "topic", description = "Creates, lists, describes, changes and deletes topics.",
         subcommands = {TopicCreate.class, TopicList.class, TopicDescribe.class, TopicDelete.class,
-            TopicAddPartitions.class, TopicTrim.class})
+            TopicAddPartitions.class, TopicTrim.class, TopicReplicationFactor.class, TopicMovePartition.class})
 public final class TopicCommand extends CommandGroup {
 
     TopicCommand() {

@@ -1,0 +1,208 @@
+package dev.seedlog.controller.balance;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.base.RepeatedEvents;
+import dev.seedlog.controller.call.BalancerRequests;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.machine.Decision;
+import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metric.MetricReport;
+import dev.seedlog.wire.extension.BalancerRequestField;
+import dev.seedlog.wire.extension.Extension;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse;
+import dev.seedlog.wire.message.ListPartitionReassignmentsResponse;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves replicas until the cluster has reached its goals. It is a part of the active controller.
+ *
+ * <p>An operator's request only records a goal in the metadata ({@link BalancerImage}), such as "empty broker 4". The
+ * balancer then repeats one step, which compares the cluster with the goals:
+ *
+ * <ol>
+ *   <li>It forgets the reassignments that have ended, and begins the next ones of its plan ({@link Reassignments}).
+ *   <li>It sets and removes their throttles ({@link Throttles}).
+ *   <li>It removes the goals that are reached, and unregisters emptied brokers ({@link GoalCompletion}).
+ *   <li>It asks for a new plan if the goals or the brokers have changed, or the plan is used up ({@link PlanQueue}).
+ * </ol>
+ *
+ * <p>The records of a step are one batch, and a step depends on no earlier one. So a failover loses only the plan, and
+ * a deleted topic or an operator's own reassignment is just another state to start from.
+ *
+ * <p>Invariant: each reassignment and each throttle that the balancer has set is noted in the metadata, by the batch
+ * that has set it. The balancer changes no others.
+ */
+public final class Balancer implements BalancerRequests {
+    /** The time between two steps while the metadata stays the same. */
+    static final long IDLE_STEP_NANOS = Nanos.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
+    /** The time between two steps while it changes. */
+    private static final long STEP_NANOS = Nanos.ofMillis(100);
+    /** A move is stalled after so many session timeouts without a gain. */
+    private static final int STALL_SESSIONS = 6;
+
+    private final ControllerState controller;
+    /** The time after which sizes are old, and a plan that has got stuck is made again. */
+    private final long refreshNanos;
+    private final PlanQueue plans;
+    private final MoveProgress progress;
+    private final RepeatedEvents stalls = new RepeatedEvents(LOG::warn);
+    private @Nullable Schedule schedule;
+    /** The image that the last step has seen; null if the next step should follow soon in any case. */
+    private @Nullable MetadataImage seen;
+    private long stepNanos;
+    private long sizesNanos;
+
+    public Balancer(ControllerState controller) {
+        this.controller = controller;
+        this.refreshNanos = controller.settings().sessionTimeoutNanos();
+        this.progress = new MoveProgress(STALL_SESSIONS * refreshNanos);
+        this.plans = new PlanQueue(controller, planned -> {
+            schedule = planned;
+            seen = null;
+        });
+    }
+
+    /** The controller has become active. */
+    public void activate(DecisionPoint at) {
+        stepNanos = at.nowNanos();
+        sizesNanos = at.nowNanos();
+    }
+
+    /** The controller is no longer active. */
+    public void reset() {
+        plans.clear();
+        progress.clear();
+        schedule = null;
+        seen = null;
+    }
+
+    @Override
+    public Decision<MetadataRecord, AlterPartitionReassignmentsResponse> submit(BalancerRequestField field,
+            DecisionPoint at) {
+        GoalRequest request = new GoalRequest(field);
+        BalancerImage next = request.applyTo(controller);
+        DecisionBuilder<MetadataRecord> decision = new DecisionBuilder<>(at);
+        if (request.needsPlan()) {
+            plans.add(request, decision);
+            return decision.deferred();
+        }
+        Maintenance maintenance = request.maintenance(controller, next);
+        if (request.isExecuted()) {
+            // A retry completes the elections if a failover has cut them off.
+            BalancerImage.of(controller.image()).recordsTo(next).forEach(decision::append);
+            maintenance.elections().forEach(decision::append);
+        }
+        return decision.splittable(BalancerReports.withoutMoves(maintenance));
+    }
+
+    /** A client that watches gets newer sizes than the balancer needs. */
+    @Override
+    public Decision<MetadataRecord, ListPartitionReassignmentsResponse> describe(DecisionPoint at) {
+        ClusterSurvey survey = survey(at.nowNanos());
+        DecisionBuilder<MetadataRecord> decision = new DecisionBuilder<>(at);
+        refreshSizes(survey.state(), IDLE_STEP_NANOS, decision);
+        return decision.read(ListPartitionReassignmentsResponse.builder().errorMessage(null)
+                .unknownTaggedFields(Extension.fields(BalancerReports.status(survey, schedule, progress))).build());
+    }
+
+    /** Reports the work that is left. */
+    public void report(MetricReport report, long nowNanos) {
+        BalancerReports.report(BalancerReports.status(survey(nowNanos), schedule, progress), report);
+    }
+
+    /** The time of the next {@link #onDeadline}. A balancer without work has none. */
+    public long nextDeadlineNanos() {
+        return Math.min(nextStepNanos(), plans.nextDeadlineNanos());
+    }
+
+    private long nextStepNanos() {
+        boolean hasWork = controller.sessions().storage().hasRequestedSizes()
+                || controller.balancerSettings().isAutomatic() || BalancerImage.of(controller.image()).hasWork();
+        return !hasWork ? ReplicatedMachine.NEVER
+                : stepNanos + (seen == controller.image() ? IDLE_STEP_NANOS : STEP_NANOS);
+    }
+
+    /** Takes a step, or continues to plan. */
+    public Decision<MetadataRecord, Void> onDeadline(DecisionPoint at) {
+        DecisionBuilder<MetadataRecord> decision = new DecisionBuilder<>(at);
+        if (at.nowNanos() >= nextStepNanos()) {
+            step(survey(at.nowNanos()), decision);
+        } else {
+            plans.advance(decision);
+        }
+        decision.requireOneBatch();
+        return decision.splittable(null);
+    }
+
+    private void step(ClusterSurvey survey, DecisionBuilder<MetadataRecord> decision) {
+        List<MetadataRecord> records = new ArrayList<>();
+        Reassignments reassignments = new Reassignments(survey, records);
+        reassignments.review(progress);
+        Schedule rest = schedule;
+        if (rest != null && !plans.isComputingOwnPlan()) {
+            reassignments.start(rest.waiting());
+            rest = rest.with(reassignments.waiting(), reassignments.hasStarted());
+        }
+        BalancerImage throttled = Throttles.update(survey.image(), reassignments.state(),
+                survey.settings().throttleBytesPerSecond(), records);
+        records.forEach(decision::append);
+        BalancerImage next = new GoalCompletion(survey, throttled, decision).complete(rest);
+        survey.state().recordsTo(next).forEach(decision::append);
+
+        boolean isAtRest = !new ClusterSurvey(controller, next, survey.nowNanos()).needsPlan();
+        if (!isAtRest && !plans.hasOwnPlan() && isUsedUp(rest, survey, reassignments)) {
+            plans.add(null, decision);
+        }
+        refreshSizes(next, refreshNanos, decision);
+        Schedule kept = isAtRest ? null : rest;
+        decision.change(() -> {
+            schedule = kept;
+            seen = survey.image();
+            stepNanos = survey.nowNanos();
+            progress.update(next.moves(), survey.sizes(), stepNanos);
+            if (isAtRest && next.moves().isEmpty() && plans.isEmpty()) {
+                controller.sessions().storage().dropSizes();
+            }
+            logStalls(survey);
+        });
+    }
+
+    private boolean isUsedUp(@Nullable Schedule rest, ClusterSurvey survey, Reassignments reassignments) {
+        if (rest == null || !rest.basis().equals(survey.basis())) {
+            return true;
+        }
+        boolean hasEnded = rest.hasBegun() && reassignments.state().moves().isEmpty();
+        return !reassignments.waitsForSlot() && (hasEnded || survey.nowNanos() - rest.plannedNanos() >= refreshNanos);
+    }
+
+    private void refreshSizes(BalancerImage state, long maxAgeNanos, DecisionBuilder<MetadataRecord> decision) {
+        long nowNanos = decision.at().nowNanos();
+        if (nowNanos - sizesNanos >= maxAgeNanos && !state.moves().isEmpty()) {
+            decision.change(() -> {
+                sizesNanos = nowNanos;
+                controller.sessions().storage().requestSizes();
+            });
+        }
+    }
+
+    private void logStalls(ClusterSurvey survey) {
+        new Stalls(survey, schedule, progress).all().stream().findFirst().ifPresent(stall -> stalls.add(stepNanos,
+                "The balancer waits",
+                ": " + stall.subject() + " " + stall.reason() + ". See 'seedlog balance status'"));
+    }
+
+    private ClusterSurvey survey(long nowNanos) {
+        return new ClusterSurvey(controller, BalancerImage.of(controller.image()), nowNanos);
+    }
+}

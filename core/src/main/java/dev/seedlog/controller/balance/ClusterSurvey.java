@@ -1,0 +1,195 @@
+package dev.seedlog.controller.balance;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.controller.call.BalancerSettings;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.placement.ReplicaRoom;
+import dev.seedlog.controller.plan.Availability;
+import dev.seedlog.controller.plan.BrokerCapacity;
+import dev.seedlog.controller.plan.Goals;
+import dev.seedlog.controller.plan.LogSizes;
+import dev.seedlog.controller.plan.Planner;
+import dev.seedlog.controller.session.ReportedSizes;
+import dev.seedlog.controller.session.StorageReports;
+import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.ReplicaChange;
+import dev.seedlog.metadata.TopicPartitionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** The cluster and the goals at the moment of one decision, in the terms of the planner. */
+final class ClusterSurvey {
+    private final ControllerState controller;
+    private final MetadataImage image;
+    private final BalancerImage state;
+    private final BalancerSettings settings;
+    private final ReplicaRoom room;
+    private final StorageReports storage;
+    private final long nowNanos;
+    private final Map<Integer, BrokerCondition> conditions = new TreeMap<>();
+    private final Goals goals;
+
+    /** The input of a plan, apart from partitions and sizes. A plan with another basis is outdated. */
+    record Basis(Goals goals, Map<Integer, BrokerCondition> conditions, List<Availability> availabilities,
+            BalancerSettings settings) {
+    }
+
+    /** @param state the controller's, or the one that a request would lead to */
+    ClusterSurvey(ControllerState controller, BalancerImage state, long nowNanos) {
+        this.controller = controller;
+        this.image = controller.image();
+        this.state = state;
+        this.settings = controller.balancerSettings();
+        this.room = controller.replicaRoom();
+        this.storage = controller.sessions().storage();
+        this.nowNanos = nowNanos;
+        room.holders().forEach(id -> conditions.put(id, BrokerCondition.UNREGISTERED));
+        state.decommissioning().forEach(id -> conditions.put(id, BrokerCondition.UNREGISTERED));
+        state.assignments().values()
+                .forEach(replicas -> replicas.forEach(id -> conditions.put(id, BrokerCondition.UNREGISTERED)));
+        image.cluster().brokers().forEach((id, broker) -> conditions.put(id, conditionOf(broker)));
+        this.goals = new Goals(scope(), state.replicationFactors(), state.assignments());
+    }
+
+    private BrokerCondition conditionOf(BrokerImage broker) {
+        if (state.isDecommissioning(broker.id())) {
+            return BrokerCondition.DECOMMISSIONING;
+        } else if (state.isInMaintenance(broker.id())) {
+            return BrokerCondition.MAINTENANCE;
+        } else if (!broker.isActive()) {
+            return isDead(broker.id()) ? BrokerCondition.DEAD : BrokerCondition.DOWN;
+        }
+        return broker.isCordoned() ? BrokerCondition.CORDONED : BrokerCondition.UP;
+    }
+
+    /** A new controller counts the silence from its own start, so it takes no broker for long dead. */
+    private boolean isDead(int id) {
+        return !image.cluster().isActive(id)
+                && Nanos.toMillis(controller.sessions().silenceNanos(id, nowNanos)) >= settings.deadBrokerTimeoutMs();
+    }
+
+    private Goals.Scope scope() {
+        List<Integer> newcomers = new ArrayList<>(with(BrokerCondition.UP));
+        newcomers.addAll(awaited());
+        newcomers.removeAll(state.balancedBrokers());
+        if (state.isBalanceRequested() || settings.isAutomatic() && !newcomers.isEmpty()) {
+            return Goals.Scope.EVERYTHING;
+        }
+        return settings.isAutomatic() ? Goals.Scope.DISKS : Goals.Scope.NOTHING;
+    }
+
+    ControllerState controller() {
+        return controller;
+    }
+
+    MetadataImage image() {
+        return image;
+    }
+
+    BalancerImage state() {
+        return state;
+    }
+
+    BalancerSettings settings() {
+        return settings;
+    }
+
+    Goals goals() {
+        return goals;
+    }
+
+    long nowNanos() {
+        return nowNanos;
+    }
+
+    Basis basis() {
+        return new Basis(goals, conditions, conditions.keySet().stream().map(this::availability).toList(), settings);
+    }
+
+    BrokerCondition condition(int id) {
+        return conditions.getOrDefault(id, BrokerCondition.UNREGISTERED);
+    }
+
+    /** The brokers in a condition, by id. */
+    List<Integer> with(BrokerCondition condition) {
+        return conditions.keySet().stream().filter(id -> condition(id) == condition).toList();
+    }
+
+    /** The brokers without which a balance is not complete, because they have replicas and may return. */
+    List<Integer> awaited() {
+        return with(BrokerCondition.DOWN).stream().filter(this::hasReplicas).toList();
+    }
+
+    boolean hasReplicas(int id) {
+        return room.replicasOf(id) > 0;
+    }
+
+    Availability availability(int id) {
+        return switch (condition(id)) {
+            case UNREGISTERED -> state.isDecommissioning(id) || goals.scope() != Goals.Scope.NOTHING
+                    ? Availability.LOST : Availability.CLOSED;
+            case DECOMMISSIONING -> state.isForced(id) || settings.isAutomatic() && isDead(id) ? Availability.LOST
+                    : Availability.LEAVING;
+            case DEAD -> settings.isAutomatic() ? Availability.LOST : Availability.CLOSED;
+            case MAINTENANCE, DOWN, CORDONED -> Availability.CLOSED;
+            case UP -> Availability.OPEN;
+        };
+    }
+
+    /** The disks of a broker that is down count as unknown: its last figures would never change. */
+    BrokerCapacity capacity(int id) {
+        BrokerImage broker = image.cluster().broker(id);
+        if (broker == null) {
+            return BrokerCapacity.unregistered(id, availability(id));
+        }
+        OptionalLong maxBytes =
+                broker.isActive() ? storage.percentOfDisks(id, settings.maxDiskPercent()) : OptionalLong.empty();
+        return new BrokerCapacity(id, requireNonNullElse(broker.rack(), ""), availability(id), room.limitOf(id),
+                storage.usedBytes(id), Math.min(maxBytes.orElse(Long.MAX_VALUE), BrokerCapacity.UNKNOWN_BYTES));
+    }
+
+    boolean isFull(int id) {
+        return image.cluster().isActive(id) && storage.isAbove(id, settings.maxDiskPercent());
+    }
+
+    /** The sizes of this moment. Later reports do not change them. */
+    LogSizes sizes() {
+        Map<Integer, ReportedSizes> reports = new TreeMap<>();
+        conditions.keySet().forEach(id -> reports.put(id, storage.sizesOf(id)));
+        return (broker, partition) -> {
+            ReportedSizes report = reports.get(broker);
+            return report == null ? 0 : report.sizeBytes(partition);
+        };
+    }
+
+    Planner planner() {
+        return new Planner(image.topics(), conditions.keySet().stream().map(this::capacity).toList(), sizes(), goals);
+    }
+
+    /** Whether a plan may have moves. This looks at no partition, so it can be asked often. */
+    boolean needsPlan() {
+        return goals.scope() == Goals.Scope.EVERYTHING || !goals.assignments().isEmpty()
+                || !goals.replicationFactors().isEmpty() || conditions.keySet().stream().anyMatch(id -> hasReplicas(id)
+                        && (availability(id).isEmptied() || settings.isAutomatic() && isFull(id)));
+    }
+
+    /** Whether the goal of a move still exists, and no broker that it adds is being emptied. */
+    boolean wants(TopicPartitionId id, ReplicaChange move) {
+        return move.added().stream().noneMatch(broker -> availability(broker).isEmptied()) && switch (move.reason()) {
+            case REQUESTED -> move.to().equals(goals.assignments().get(id));
+            case REPLICATION_FACTOR -> goals.replicationFactors().getOrDefault(id.topicId(), 0) == move.to().size();
+            // After a failover a dead broker is merely down. Its evacuation continues unless it returns.
+            case EVACUATION -> move.removed().stream().anyMatch(broker -> availability(broker).isEmptied()
+                    || settings.isAutomatic() && condition(broker) == BrokerCondition.DOWN);
+            case DISK -> goals.scope() != Goals.Scope.NOTHING;
+            case RACKS, REPLICA_COUNT, BYTES, LEADERS -> goals.scope() == Goals.Scope.EVERYTHING;
+        };
+    }
+}

@@ -1,0 +1,267 @@
+package dev.seedlog.controller.balance;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.call.TopicNames;
+import dev.seedlog.controller.call.Voters;
+import dev.seedlog.controller.partition.LeadershipChanges;
+import dev.seedlog.controller.placement.NewPartitions;
+import dev.seedlog.controller.plan.MovePlan;
+import dev.seedlog.controller.plan.Obstacle;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.BalancerAction;
+import dev.seedlog.wire.extension.BalancerRequestField;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** An operator's request to the balancer: its checks, and the goal that it sets or removes. */
+final class GoalRequest {
+    private static final int MAX_TOPIC_GOALS = 1_000;
+    private static final int MAX_OBSTACLE_NOTES = 10;
+
+    private final BalancerRequestField field;
+    private final BalancerAction action;
+
+    /** @throws RejectedException if the action is one of a later release */
+    GoalRequest(BalancerRequestField field) {
+        this.field = field;
+        this.action = Arrays.stream(BalancerAction.values()).filter(each -> each.name().equals(field.action()))
+                .findAny().orElseThrow(() -> invalid("The active controller does not know this action; upgrade it."));
+    }
+
+    boolean isExecuted() {
+        return field.isExecuted();
+    }
+
+    /** Whether the request can make replicas move. */
+    boolean needsPlan() {
+        return switch (action) {
+            case BALANCE, DECOMMISSION, CHANGE_REPLICATION_FACTOR, MOVE_PARTITION -> true;
+            case CANCEL, CANCEL_DECOMMISSION, BEGIN_MAINTENANCE, END_MAINTENANCE -> false;
+        };
+    }
+
+    /**
+     * The state after this request. A repetition changes nothing, so a client may retry.
+     *
+     * @throws RejectedException with a sentence for the operator
+     */
+    BalancerImage applyTo(ControllerState controller) {
+        MetadataImage image = controller.image();
+        BalancerImage state = BalancerImage.of(image);
+        int id = field.brokerId();
+        return switch (action) {
+            case BALANCE -> state.withBalanceRequested(true);
+            case CANCEL -> withoutTopicGoals(state).withBalanceRequested(false);
+            case DECOMMISSION -> {
+                requireBroker(controller, state);
+                yield withDecommission(image, state);
+            }
+            case CANCEL_DECOMMISSION -> {
+                requireBroker(controller, state);
+                yield state.withoutDecommission(id);
+            }
+            case BEGIN_MAINTENANCE, END_MAINTENANCE -> {
+                requireRegistered(image, id);
+                yield state.withMaintenance(id, action == BalancerAction.BEGIN_MAINTENANCE);
+            }
+            case CHANGE_REPLICATION_FACTOR -> withinLimit(withFactor(controller, state));
+            case MOVE_PARTITION -> withinLimit(withAssignment(image, state));
+        };
+    }
+
+    private static BalancerImage withoutTopicGoals(BalancerImage state) {
+        BalancerImage next = state;
+        for (Uuid topicId : state.replicationFactors().keySet()) {
+            next = next.withReplicationFactor(topicId, null);
+        }
+        for (TopicPartitionId id : state.assignments().keySet()) {
+            next = next.withAssignment(id, null);
+        }
+        return next;
+    }
+
+    /** A broker that was unregistered too early still counts, until its replicas have moved. */
+    private void requireBroker(ControllerState controller, BalancerImage state) {
+        int id = field.brokerId();
+        if (controller.replicaRoom().replicasOf(id) == 0 && !state.isDecommissioning(id)) {
+            requireRegistered(controller.image(), id);
+        }
+    }
+
+    private static void requireRegistered(MetadataImage image, int id) {
+        if (image.cluster().broker(id) == null) {
+            throw new RejectedException(ErrorCode.BROKER_ID_NOT_REGISTERED,
+                    "There is no broker " + id + "; the brokers are " + list(image.cluster().brokers().keySet()) + ".");
+        }
+    }
+
+    private BalancerImage withDecommission(MetadataImage image, BalancerImage state) {
+        int id = field.brokerId();
+        BalancerImage next = state.withDecommission(id, field.isForced() || state.isForced(id));
+        int staying = staying(image, next);
+        Set<Integer> others = new TreeSet<>(next.decommissioning());
+        others.remove(id);
+        String remain = "Without broker " + id + (others.isEmpty() ? "" : " and " + list(others) + ", which is being"
+                + " removed too") + ", " + staying + (staying == 1 ? " broker remains" : " brokers remain");
+        if (staying == 0) {
+            throw invalid(remain + ".");
+        }
+        Map<Uuid, Integer> factors = state.replicationFactors();
+        for (TopicImage topic : image.topics().byId().values()) {
+            int factor = factors.getOrDefault(topic.id(), topic.partitions().values().stream()
+                    .mapToInt(each -> each.assignment().target().size()).max().orElse(0));
+            if (factor > staying) {
+                throw invalidFactor(remain + ", but topic " + topic.name() + " has " + factor
+                        + " replicas; add a broker, or lower the replication factor first.");
+            }
+        }
+        return next;
+    }
+
+    private BalancerImage withFactor(ControllerState controller, BalancerImage state) {
+        MetadataImage image = controller.image();
+        TopicImage topic = requireTopic(image);
+        int factor = field.replicationFactor();
+        int staying = staying(image, state);
+        if (factor < 1 || factor > staying) {
+            throw invalidFactor("The replication factor must be from 1 to " + staying + ", the number of brokers.");
+        }
+        int minIsr = new LeadershipChanges(image, controller.schema()).minIsr(topic.name());
+        if (factor < minIsr
+                && topic.partitions().values().stream().anyMatch(each -> each.assignment().target().size() > factor)) {
+            throw invalidFactor("Topic " + topic.name() + " has min.insync.replicas=" + minIsr
+                    + "; lower that before its replication factor.");
+        }
+        return state.withReplicationFactor(topic.id(), factor);
+    }
+
+    private BalancerImage withAssignment(MetadataImage image, BalancerImage state) {
+        TopicImage topic = requireTopic(image);
+        PartitionImage partition = topic.partition(field.partition());
+        if (partition == null) {
+            throw invalid("Topic " + topic.name() + " has no partition " + field.partition() + "; its last one is "
+                    + (topic.partitionCount() - 1) + ".");
+        }
+        int factor = partition.assignment().target().size();
+        if (field.replicas().size() != factor || new TreeSet<>(field.replicas()).size() != factor) {
+            throw invalid("Partition " + topic.name() + "-" + field.partition() + " has " + factor
+                    + (factor == 1 ? " replica, so name one broker."
+                            : " replicas, so name as many different brokers."));
+        }
+        field.replicas().forEach(broker -> requireRegistered(image, broker));
+        NewPartitions.requireStaying(image, field.replicas());
+        return state.withAssignment(new TopicPartitionId(topic.id(), field.partition()), field.replicas());
+    }
+
+    private TopicImage requireTopic(MetadataImage image) {
+        TopicImage topic = image.topics().topic(field.topic());
+        if (topic == null) {
+            throw invalid(TopicNames.problem(field.topic()) == null ? "There is no topic " + field.topic() + "."
+                    : "No topic can have this name.");
+        }
+        return topic;
+    }
+
+    private static BalancerImage withinLimit(BalancerImage next) {
+        if (next.assignments().size() + next.replicationFactors().size() > MAX_TOPIC_GOALS) {
+            throw invalid("The balancer has " + MAX_TOPIC_GOALS + " changes of topics to make; wait for some of them.");
+        }
+        return next;
+    }
+
+    private static int staying(MetadataImage image, BalancerImage state) {
+        return (int) image.cluster().brokers().keySet().stream().filter(id -> !state.isDecommissioning(id)).count();
+    }
+
+    /**
+     * Rejects a request whose goal the plan does not reach. A reassignment in progress is only a delay.
+     *
+     * @param next the state after the request
+     */
+    void requireReached(MovePlan plan, BalancerImage next) {
+        List<Obstacle> own = plan.obstacles().stream()
+                .filter(obstacle -> obstacle.cause() != Obstacle.Cause.REASSIGNING && concerns(obstacle, next))
+                .toList();
+        if (own.isEmpty()) {
+            return;
+        }
+        Obstacle first = own.get(0);
+        String others = own.size() == 1 ? "" : " (as do " + (own.size() - 1) + " more)";
+        String remedy = action != BalancerAction.DECOMMISSION ? "" : first.cause() == Obstacle.Cause.LOSES_RACK
+                ? "; add a broker to its rack, or accept that with --force" : "; --force moves the others meanwhile";
+        throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                "Partition " + first.subject() + " " + first.reason() + others + remedy + ".");
+    }
+
+    private boolean concerns(Obstacle obstacle, BalancerImage next) {
+        TopicPartition partition = obstacle.partition();
+        boolean isOfTopic = partition != null && partition.topic().equals(field.topic());
+        return switch (obstacle.goal()) {
+            // A second decommission can take the brokers or the room that the first one needs.
+            case EVACUATION -> action == BalancerAction.DECOMMISSION && !next.isForced(field.brokerId())
+                    && next.isDecommissioning(obstacle.brokerId()) && !next.isForced(obstacle.brokerId());
+            case REPLICATION_FACTOR -> action == BalancerAction.CHANGE_REPLICATION_FACTOR && isOfTopic;
+            case REQUESTED -> action == BalancerAction.MOVE_PARTITION && isOfTopic
+                    && requireNonNull(partition).partition() == field.partition();
+            default -> false;
+        };
+    }
+
+    /** The sentences that an operator should read beside the plan. */
+    List<String> notes(ClusterSurvey survey, MovePlan plan) {
+        List<String> notes = new ArrayList<>();
+        List<Obstacle> obstacles = Stalls.lasting(plan.obstacles(), survey);
+        obstacles.stream().limit(MAX_OBSTACLE_NOTES).forEach(each -> notes.add(
+                (each.partition() == null ? "Broker " + each.brokerId() : "Partition " + each.subject()) + " "
+                        + each.reason() + "."));
+        if (obstacles.size() > MAX_OBSTACLE_NOTES) {
+            notes.add(obstacles.size() - MAX_OBSTACLE_NOTES + " more partitions cannot move now.");
+        }
+        if (action == BalancerAction.BALANCE) {
+            survey.awaited().forEach(id -> notes.add("Broker " + id + " " + Stalls.AWAITED + "."));
+        }
+        Voters voters = survey.controller().voters();
+        int id = field.brokerId();
+        if (action == BalancerAction.DECOMMISSION && voters.ids().contains(id)) {
+            notes.add(GoalCompletion.isRemovableVoter(voters, id)
+                    ? "Node " + id + " is a voter too, and leaves the quorum last."
+                    : "Node " + id + " stays a voter, because " + (voters.isDynamic() ? "it is the only one"
+                            : "the quorum is static") + ". Keep it running, with process.roles=controller.");
+        }
+        return notes;
+    }
+
+    /** The effect of the request on leaders. */
+    Maintenance maintenance(ControllerState controller, BalancerImage next) {
+        return action == BalancerAction.BEGIN_MAINTENANCE || action == BalancerAction.END_MAINTENANCE
+                ? Maintenance.of(controller, next, field.brokerId()) : Maintenance.UNCHANGED;
+    }
+
+    private static String list(Collection<Integer> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
+    private static RejectedException invalid(String message) {
+        return new RejectedException(ErrorCode.INVALID_REQUEST, message);
+    }
+
+    private static RejectedException invalidFactor(String message) {
+        return new RejectedException(ErrorCode.INVALID_REPLICATION_FACTOR, message);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.seedlog.controller.balance;
+
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.partition.LeadershipChanges;
+import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.metadata.PartitionChangeRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The effect of a broker's entering or leaving maintenance. All later elections avoid such a broker by themselves.
+ *
+ * @param notes says which partitions a broker in maintenance still leads
+ */
+record Maintenance(List<MetadataRecord> elections, List<String> notes) {
+    static final Maintenance UNCHANGED = new Maintenance(List.of(), List.of());
+
+    /** @param next has the brokers that are in maintenance after the change */
+    static Maintenance of(ControllerState controller, BalancerImage next, int brokerId) {
+        List<MetadataRecord> elections =
+                new LeadershipChanges(controller.image(), controller.schema(), next).maintenanceChanged(brokerId);
+        Set<TopicPartitionId> moved = new TreeSet<>();
+        for (MetadataRecord election : elections) {
+            PartitionChangeRecord change = (PartitionChangeRecord) election.value();
+            moved.add(new TopicPartitionId(change.topicId(), change.partitionId()));
+        }
+        List<String> kept = new ArrayList<>();
+        for (TopicImage topic : controller.image().topics().byId().values()) {
+            topic.partitions().forEach((number, partition) -> {
+                if (partition.leader() == brokerId && !moved.contains(new TopicPartitionId(topic.id(), number))) {
+                    kept.add(topic.name() + "-" + number);
+                }
+            });
+        }
+        return new Maintenance(elections, kept.isEmpty() || !next.isInMaintenance(brokerId) ? List.of()
+                : List.of("Broker " + brokerId + " still leads " + kept.get(0)
+                        + (kept.size() == 1 ? "" : " and " + (kept.size() - 1) + " more")
+                        + ", until a replica on a broker that is not in maintenance is in sync."));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.seedlog.controller.balance;
+
+import dev.seedlog.base.Nanos;
+import dev.seedlog.controller.call.ControllerState;
+import dev.seedlog.controller.plan.MovePlan;
+import dev.seedlog.controller.plan.Planner;
+import dev.seedlog.controller.session.BrokerSessions;
+import dev.seedlog.machine.DecisionBuilder;
+import dev.seedlog.machine.DecisionPoint;
+import dev.seedlog.machine.RejectedException;
+import dev.seedlog.machine.ReplicatedMachine;
+import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.metadata.BrokerImage;
+import dev.seedlog.metadata.MetadataRecord;
+import dev.seedlog.wire.ErrorCode;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The plans that are to be made, for operators and for the balancer itself. Each first waits for the brokers' sizes,
+ * and is then computed in slices, so that heartbeats are served in between. One is computed at a time, so two requests
+ * never pass their checks without seeing each other.
+ */
+final class PlanQueue {
+    private static final int MAX_REQUESTS = 16;
+    /** This many visits take about five milliseconds. */
+    private static final long SLICE_WORK = 100_000;
+    private static final long SLICE_PAUSE_NANOS = Nanos.ofMillis(1);
+    private static final long SIZES_POLL_NANOS = Nanos.ofMillis(50);
+
+    private final ControllerState controller;
+    private final Consumer<Schedule> onSchedule;
+    private final ArrayDeque<Job> jobs = new ArrayDeque<>();
+    private @Nullable Computation computation;
+    private long nextNanos;
+
+    /**
+     * @param request null for the balancer's own plan
+     * @param sizesRound the request for sizes that the plan waits for, until {@code sizesDeadlineNanos}
+     */
+    private record Job(@Nullable GoalRequest request, long requestId, long sizesRound, long sizesDeadlineNanos) {
+    }
+
+    /** The planner of the first job. It is scratch space, so a decision may advance it. */
+    private record Computation(ClusterSurvey survey, Planner planner) {
+    }
+
+    /** @param onSchedule receives each plan that is to be carried out */
+    PlanQueue(ControllerState controller, Consumer<Schedule> onSchedule) {
+        this.controller = controller;
+        this.onSchedule = onSchedule;
+    }
+
+    boolean isEmpty() {
+        return jobs.isEmpty();
+    }
+
+    boolean hasOwnPlan() {
+        return jobs.stream().anyMatch(job -> job.request() == null);
+    }
+
+    /** Whether the balancer's own plan is being computed. It would not know of moves that begin meanwhile. */
+    boolean isComputingOwnPlan() {
+        return computation != null && jobs.element().request() == null;
+    }
+
+    /**
+     * Queues a plan.
+     *
+     * @param request null for the balancer's own; otherwise the decision must be deferred
+     */
+    void add(@Nullable GoalRequest request, DecisionBuilder<MetadataRecord> decision) {
+        if (request != null && jobs.size() >= MAX_REQUESTS) {
+            throw new RejectedException(ErrorCode.INVALID_REQUEST,
+                    "The controller has " + MAX_REQUESTS + " plans to make already; try again later.");
+        }
+        DecisionPoint at = decision.at();
+        decision.change(() -> {
+            nextNanos = jobs.isEmpty() ? at.nowNanos() : nextNanos;
+            jobs.add(new Job(request, at.request(), controller.sessions().storage().requestSizes(),
+                    at.nowNanos() + controller.settings().sessionTimeoutNanos() / 2));
+        });
+    }
+
+    void clear() {
+        jobs.clear();
+        computation = null;
+    }
+
+    long nextDeadlineNanos() {
+        return jobs.isEmpty() ? ReplicatedMachine.NEVER : nextNanos;
+    }
+
+    /** Takes the first job one step further. */
+    void advance(DecisionBuilder<MetadataRecord> decision) {
+        Job job = jobs.element();
+        long nowNanos = decision.at().nowNanos();
+        if (computation == null && nowNanos < job.sizesDeadlineNanos() && awaitsSizes(job)) {
+            decision.change(() -> nextNanos = nowNanos + SIZES_POLL_NANOS);
+            return;
+        }
+        decision.change(() -> nextNanos = nowNanos + SLICE_PAUSE_NANOS);
+        try {
+            Computation current = computation != null ? computation : begin(job, nowNanos);
+            MovePlan plan = current.planner().advance(SLICE_WORK);
+            if (plan == null) {
+                decision.change(() -> computation = current);
+                return;
+            }
+            finish(job, current.survey(), plan, decision);
+        } catch (RejectedException e) {
+            decision.reject(job.requestId(), e.rejection());
+        }
+        decision.change(() -> {
+            jobs.remove();
+            computation = null;
+        });
+    }
+
+    /** A broker that a new controller has not heard yet may report sizes too. */
+    private boolean awaitsSizes(Job job) {
+        BrokerSessions sessions = controller.sessions();
+        return controller.image().cluster().brokers().values().stream().filter(BrokerImage::isActive)
+                .anyMatch(broker -> sessions.heard(broker.id()) == null
+                        || sessions.storage().owesSizes(broker.id(), job.sizesRound()));
+    }
+
+    private Computation begin(Job job, long nowNanos) {
+        BalancerImage state =
+                job.request() == null ? BalancerImage.of(controller.image()) : job.request().applyTo(controller);
+        ClusterSurvey survey = new ClusterSurvey(controller, state, nowNanos);
+        return new Computation(survey, survey.planner());
+    }
+
+    private void finish(Job job, ClusterSurvey survey, MovePlan plan, DecisionBuilder<MetadataRecord> decision) {
+        GoalRequest request = job.request();
+        if (request != null) {
+            BalancerImage next = request.applyTo(controller);
+            request.requireReached(plan, next);
+            decision.respond(job.requestId(), BalancerReports.plan(survey, plan, request.notes(survey, plan)));
+            if (!request.isExecuted()) {
+                return;
+            }
+            BalancerImage.of(controller.image()).recordsTo(next).forEach(decision::append);
+        }
+        Schedule schedule = Schedule.of(plan, survey);
+        decision.change(() -> onSchedule.accept(schedule));
+    }
+}

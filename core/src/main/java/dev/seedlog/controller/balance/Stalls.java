@@ -1,0 +1,122 @@
+package dev.seedlog.controller.balance;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.controller.call.Voters;
+import dev.seedlog.controller.plan.Goals;
+import dev.seedlog.controller.plan.Move;
+import dev.seedlog.controller.plan.Obstacle;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReplicaChange;
+import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.extension.BalancerStatusField;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Names each partition or broker at which the balancer's work waits, with the reason. */
+final class Stalls {
+    static final String AWAITED = "is down, and the balance ends only when it is back, decommissioned, or dead for"
+            + " seedlog.balancer.dead.broker.timeout.ms";
+
+    private final ClusterSurvey survey;
+    private final List<BalancerStatusField.StallEntry> all = new ArrayList<>();
+    private int stalledMoves;
+
+    Stalls(ClusterSurvey survey, @Nullable Schedule schedule, MoveProgress progress) {
+        this.survey = survey;
+        Map<TopicPartitionId, ReplicaChange> moves = survey.state().moves();
+        moves.forEach((id, move) -> ofMove(id, move, progress));
+        if (schedule != null && schedule.basis().equals(survey.basis())) {
+            lasting(schedule.obstacles(), survey).forEach(each -> add(each.subject(), each.reason()));
+            if (!schedule.waiting().isEmpty() && moves.isEmpty()) {
+                ofWaiting(schedule);
+            }
+        }
+        if (survey.goals().scope() == Goals.Scope.EVERYTHING) {
+            survey.awaited().forEach(id -> add("broker " + id, AWAITED));
+        }
+        Voters voters = survey.controller().voters();
+        for (int id : survey.state().decommissioning()) {
+            if (!survey.hasReplicas(id) && GoalCompletion.isRemovableVoter(voters, id)
+                    && !GoalCompletion.hasMajorityWithout(voters, id)) {
+                add("broker " + id, "stays a voter until a majority of the others has caught up; behind are "
+                        + voters.lagging().stream().filter(voter -> voter != id).toList());
+            }
+        }
+    }
+
+    /** The obstacles of a plan, except for partitions that only wait for a reassignment that is over or our own. */
+    static List<Obstacle> lasting(List<Obstacle> obstacles, ClusterSurvey survey) {
+        Set<TopicPartitionId> own = survey.state().moves().keySet();
+        return obstacles.stream().filter(obstacle -> {
+            TopicPartition name = obstacle.partition();
+            if (name == null) {
+                return true;
+            }
+            TopicImage topic = survey.image().topics().topic(name.topic());
+            PartitionImage partition = topic == null ? null : topic.partition(name.partition());
+            return topic != null && partition != null && (obstacle.cause() != Obstacle.Cause.REASSIGNING
+                    || partition.assignment().isChanging()
+                            && !own.contains(new TopicPartitionId(topic.id(), name.partition())));
+        }).toList();
+    }
+
+    List<BalancerStatusField.StallEntry> all() {
+        return all;
+    }
+
+    /** The number of running moves among them. */
+    int stalledMoves() {
+        return stalledMoves;
+    }
+
+    private void ofMove(TopicPartitionId id, ReplicaChange move, MoveProgress progress) {
+        TopicImage topic = survey.image().topics().topic(id.topicId());
+        PartitionImage partition = topic == null ? null : topic.partition(id.partitionId());
+        String reason = partition == null || !partition.assignment().isChanging() ? null
+                : reason(partition, move, progress.isStalled(id, survey.nowNanos()));
+        if (reason != null) {
+            stalledMoves++;
+            add(requireNonNull(topic).name() + "-" + id.partitionId(), reason);
+        }
+    }
+
+    private @Nullable String reason(PartitionImage partition, ReplicaChange move, boolean hasStoppedGaining) {
+        if (!partition.hasLeader()) {
+            return "has no leader to copy from";
+        }
+        List<Integer> behind = move.to().stream().filter(broker -> !partition.isr().containsInt(broker)).toList();
+        List<Integer> copying = behind.stream().filter(move.added()::contains).toList();
+        if (copying.isEmpty()) {
+            return "keeps its old replicas, because too few of the others are in sync; behind are " + behind;
+        }
+        for (int broker : copying) {
+            if (!survey.image().cluster().isActive(broker)) {
+                return "waits for broker " + broker + ", which is down";
+            } else if (hasStoppedGaining && survey.isFull(broker)) {
+                return "waits for broker " + broker + ", whose disks are full";
+            }
+        }
+        return !hasStoppedGaining ? null : "does not catch up on broker " + copying.get(0)
+                + "; seedlog.balancer.throttle.bytes.per.second may be below the rate of its writes";
+    }
+
+    private void ofWaiting(Schedule schedule) {
+        Move next = schedule.waiting().get(0);
+        if (survey.settings().maxMovesPerBroker() == 0) {
+            add(next.partition().toString(),
+                    "cannot begin to move, because seedlog.balancer.max.moves.per.broker is 0");
+        } else if (!schedule.hasBegun() && survey.nowNanos() - schedule.plannedNanos() > Balancer.IDLE_STEP_NANOS) {
+            add(next.partition().toString(), "waits for room on brokers " + next.change().added());
+        }
+    }
+
+    private void add(String subject, String reason) {
+        all.add(new BalancerStatusField.StallEntry(subject, reason));
+    }
+}

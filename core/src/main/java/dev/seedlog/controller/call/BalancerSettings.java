@@ -1,0 +1,20 @@
+package dev.seedlog.controller.call;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.base.config.Config;
+
+/**
+ * The dynamic settings {@code seedlog.balancer.*}.
+ *
+ * @param isAutomatic {@code auto.enable}
+ */
+public record BalancerSettings(boolean isAutomatic, long deadBrokerTimeoutMs, int maxDiskPercent,
+        int maxMovesPerBroker, long throttleBytesPerSecond) {
+    public static BalancerSettings of(Config config) {
+        return new BalancerSettings(config.getBoolean(BrokerConfigKeys.SEEDLOG_BALANCER_AUTO_ENABLE),
+                config.getLong(BrokerConfigKeys.SEEDLOG_BALANCER_DEAD_BROKER_TIMEOUT_MS),
+                config.getInt(BrokerConfigKeys.SEEDLOG_BALANCER_MAX_DISK_PERCENT),
+                config.getInt(BrokerConfigKeys.SEEDLOG_BALANCER_MAX_MOVES_PER_BROKER),
+                config.getLong(BrokerConfigKeys.SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND));
+    }
+}

@@ -1,0 +1,27 @@
+package dev.seedlog.controller.call;
+
+import java.util.List;
+
+/** The voters of the metadata quorum, as the active controller sees and changes them. */
+public interface Voters {
+    /** The quorum of a controller that has no others. */
+    Voters NONE = List::of;
+
+    /** The node ids, including that of the active controller. */
+    List<Integer> ids();
+
+    /** Whether voters can be added and removed (KIP-853). */
+    default boolean isDynamic() {
+        return false;
+    }
+
+    /** The voters that lack committed records, or have not fetched lately. */
+    default List<Integer> lagging() {
+        return List.of();
+    }
+
+    /** Asks the quorum to remove a voter. The request may fail without notice, and can be repeated. */
+    default void remove(int nodeId) {
+        throw new UnsupportedOperationException("the quorum is static");
+    }
+}

@@ -1,0 +1,102 @@
+package dev.seedlog.controller.plan;
+
+import dev.seedlog.metadata.MoveReason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evens out the bytes of the open brokers without making their counts less even. So a large replica is usually
+ * exchanged for a small one. Sizes change all the time, so a small gap is left alone.
+ */
+final class EvenBytes {
+    /** The gap that stays, as a part of the mean: a tenth above it and a tenth below. */
+    private static final int GAP_PART = 5;
+    private static final long MIN_GAP_BYTES = 16L << 20;
+
+    private final PartitionsByBroker held;
+
+    private EvenBytes(ClusterModel cluster) {
+        held = new PartitionsByBroker(cluster, cluster.partitions(), PartitionModel::replicas);
+    }
+
+    static Pass of(ClusterModel cluster) {
+        long meanBytes = cluster.open().stream().mapToLong(BrokerModel::sizeBytes).sum()
+                / Math.max(1, cluster.open().size());
+        return new Leveling(cluster, BrokerModel::sizeBytes, BrokerModel::replicas,
+                Math.max(MIN_GAP_BYTES, meanBytes / GAP_PART), new EvenBytes(cluster)::tryShift);
+    }
+
+    /**
+     * A replica that goes to the lighter broker.
+     *
+     * @param returned the one that comes back; null if none does
+     */
+    private record Exchange(PartitionModel given, @Nullable PartitionModel returned) {
+        /** The bytes by which the gap narrows, less half of those that are copied for it. */
+        long worth(long gapBytes) {
+            long returnedBytes = returned == null ? 0 : returned.sizeBytes();
+            long narrowing = gapBytes - Math.abs(gapBytes - 2 * (given.sizeBytes() - returnedBytes));
+            return narrowing - (given.sizeBytes() + returnedBytes) / 2;
+        }
+    }
+
+    private boolean tryShift(BrokerModel heavy, BrokerModel light) {
+        long gapBytes = heavy.sizeBytes() - light.sizeBytes();
+        Exchange best = exchanges(heavy, light).stream().filter(each -> each.worth(gapBytes) > 0)
+                .max(Comparator.comparingLong(each -> each.worth(gapBytes))).orElse(null);
+        if (best == null) {
+            return false;
+        }
+        move(best.given(), heavy, light);
+        if (best.returned() != null) {
+            move(best.returned(), light, heavy);
+        }
+        return true;
+    }
+
+    /** Pairs each replica of the heavy broker with the smallest ones that can come back for it. */
+    private List<Exchange> exchanges(BrokerModel heavy, BrokerModel light) {
+        Int2ObjectHashMap<PartitionModel> smallestByTopic = new Int2ObjectHashMap<>();
+        PartitionModel smallestSurplus = null;
+        for (PartitionModel partition : held.of(light)) {
+            if (partition.canMove(light, heavy)) {
+                smallestByTopic.put(partition.topic(), smaller(smallestByTopic.get(partition.topic()), partition));
+                if (isSurplus(partition, light, heavy)) {
+                    smallestSurplus = smaller(smallestSurplus, partition);
+                }
+            }
+        }
+        List<Exchange> exchanges = new ArrayList<>();
+        for (PartitionModel partition : held.of(heavy)) {
+            if (!partition.canMove(heavy, light)) {
+                continue;
+            }
+            if (smallestByTopic.containsKey(partition.topic())) {
+                exchanges.add(new Exchange(partition, smallestByTopic.get(partition.topic())));
+            }
+            if (isSurplus(partition, heavy, light) && smallestSurplus != null) {
+                exchanges.add(new Exchange(partition, smallestSurplus));
+            }
+            if (isSurplus(partition, heavy, light) && heavy.replicas() > light.replicas()) {
+                exchanges.add(new Exchange(partition, null));
+            }
+        }
+        return exchanges;
+    }
+
+    private static boolean isSurplus(PartitionModel partition, BrokerModel from, BrokerModel to) {
+        return from.replicasOf(partition.topic()) > to.replicasOf(partition.topic());
+    }
+
+    private static PartitionModel smaller(@Nullable PartitionModel one, PartitionModel other) {
+        return one != null && one.sizeBytes() <= other.sizeBytes() ? one : other;
+    }
+
+    private void move(PartitionModel partition, BrokerModel from, BrokerModel to) {
+        held.transfer(partition, from, to);
+        partition.move(from, to, MoveReason.BYTES);
+    }
+}

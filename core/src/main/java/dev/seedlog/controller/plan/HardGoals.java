@@ -1,0 +1,203 @@
+package dev.seedlog.controller.plan;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.seedlog.metadata.MoveReason;
+import dev.seedlog.wire.IntList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the moves that do not serve evenness: those that an operator has asked for, and those off brokers that leave,
+ * share a rack or are full. Each pass starts from the model as it is, so it can be repeated.
+ */
+final class HardGoals {
+    private static final int NO_BROKER = -1;
+    /** A full broker's replicas leave this part of another broker's limit free, so that it is not full next. */
+    private static final int MARGIN_PART = 20;
+
+    private final ClusterModel cluster;
+    private final Goals goals;
+    private final List<Obstacle> obstacles = new ArrayList<>();
+
+    HardGoals(ClusterModel cluster, Goals goals) {
+        this.cluster = cluster;
+        this.goals = goals;
+    }
+
+    /** The obstacles of the last {@link #pass}. */
+    List<Obstacle> obstacles() {
+        return obstacles;
+    }
+
+    Pass pass() {
+        obstacles.clear();
+        return Pass.sequence(List.of(
+                () -> goals.assignments().isEmpty() && goals.replicationFactors().isEmpty() ? Pass.NONE
+                        : Pass.forEach(cluster.partitions(), this::followRequests),
+                () -> Pass.nested(cluster.brokers(), broker -> broker.isEmptied() ? evacuate(broker) : Pass.NONE),
+                () -> goals.scope() != Goals.Scope.EVERYTHING ? Pass.NONE
+                        : Pass.forEach(cluster.partitions(), this::spreadOverRacks),
+                () -> goals.scope() == Goals.Scope.NOTHING ? Pass.NONE : Pass.nested(cluster.brokers(),
+                        broker -> !broker.isEmptied() && broker.roomBytes() < 0 ? relieve(broker) : Pass.NONE)));
+    }
+
+    private void followRequests(PartitionModel partition) {
+        IntList chosen = goals.assignments().get(partition.id());
+        Integer factor = goals.replicationFactors().get(partition.id().topicId());
+        if (chosen != null) {
+            assign(partition, cluster.brokers(chosen));
+        } else if (factor != null) {
+            changeFactor(partition, factor);
+        }
+    }
+
+    private void assign(PartitionModel partition, List<BrokerModel> chosen) {
+        if (chosen.equals(partition.replicas())) {
+            return;
+        }
+        for (BrokerModel to : chosen) {
+            Obstacle.Cause cause = partition.hindrance();
+            if (cause == null && !partition.replicas().contains(to)) {
+                cause = !to.isOpen() ? Obstacle.Cause.NO_BROKER
+                        : to.hasRoomFor(partition.sizeBytes()) ? null : Obstacle.Cause.NO_ROOM;
+            }
+            if (cause != null) {
+                obstacles.add(new Obstacle(MoveReason.REQUESTED, partition.name(), to.id(), cause));
+                return;
+            }
+        }
+        partition.assign(chosen, MoveReason.REQUESTED);
+        cluster.changed();
+    }
+
+    private void changeFactor(PartitionModel partition, int factor) {
+        while (partition.replicas().size() != factor) {
+            boolean grows = partition.replicas().size() < factor;
+            BrokerModel broker = !partition.isMovable() ? null
+                    : grows ? destination(partition, null) : mostDispensable(partition);
+            if (broker == null) {
+                obstacles.add(new Obstacle(MoveReason.REPLICATION_FACTOR, partition.name(), NO_BROKER,
+                        cause(partition, null)));
+                return;
+            }
+            List<BrokerModel> next = new ArrayList<>(partition.replicas());
+            if (!next.remove(broker)) {
+                next.add(broker);
+            }
+            partition.assign(next, MoveReason.REPLICATION_FACTOR);
+            cluster.changed();
+        }
+    }
+
+    /** Prefers a replica that is out of sync, must leave anyway, shares its rack, or is on a loaded broker. */
+    private static BrokerModel mostDispensable(PartitionModel partition) {
+        return Collections.max(partition.replicas(),
+                Comparator.<BrokerModel, Boolean>comparing(broker -> !partition.image().isr().containsInt(broker.id()))
+                        .thenComparing(BrokerModel::isEmptied).thenComparingInt(partition::replicasInRackOf)
+                        .thenComparing(ClusterModel.byLoad(partition)));
+    }
+
+    /** The largest replicas go first, while there is most room. */
+    private Pass evacuate(BrokerModel from) {
+        return Pass.forEach(largestFirst(partition -> partition.replicas().contains(from)
+                || partition.image().assignment().removing().containsInt(from.id())), partition -> {
+                    BrokerModel to = partition.isMovable() ? destination(partition, from) : null;
+                    if (to != null) {
+                        move(partition, from, to, MoveReason.EVACUATION);
+                    } else {
+                        obstacles.add(new Obstacle(MoveReason.EVACUATION, partition.name(), from.id(),
+                                cause(partition, from)));
+                    }
+                });
+    }
+
+    private @Nullable BrokerModel destination(PartitionModel partition, @Nullable BrokerModel from) {
+        return cluster.bestFor(partition, from,
+                to -> to.hasRoomFor(partition.sizeBytes()) && keepsRacks(partition, from, to));
+    }
+
+    private static boolean keepsRacks(PartitionModel partition, @Nullable BrokerModel from, BrokerModel to) {
+        return from == null || from.capacity().availability() == Availability.LOST || from.rack() == to.rack()
+                || partition.replicasInRackOf(from) > 1 || partition.replicasInRackOf(to) == 0;
+    }
+
+    /** The reason why a replica has no {@link #destination}. */
+    private Obstacle.Cause cause(PartitionModel partition, @Nullable BrokerModel from) {
+        if (!partition.isMovable()) {
+            return requireNonNullElse(partition.hindrance(), Obstacle.Cause.REASSIGNING);
+        }
+        if (cluster.bestFor(partition, from, to -> true) == null) {
+            return Obstacle.Cause.NO_BROKER;
+        }
+        return cluster.bestFor(partition, from, to -> keepsRacks(partition, from, to)) == null
+                ? Obstacle.Cause.LOSES_RACK : Obstacle.Cause.NO_ROOM;
+    }
+
+    /** Moves a replica to a rack that has at least two replicas fewer than its own. */
+    private void spreadOverRacks(PartitionModel partition) {
+        BrokerModel from = null;
+        for (BrokerModel broker : partition.replicas()) {
+            int inRack = partition.replicasInRackOf(broker);
+            int order = inRack < 2 ? -1 : from == null ? 1 : inRack - partition.replicasInRackOf(from);
+            if (order > 0 || order == 0 && ClusterModel.byLoad(partition).compare(broker, from) > 0) {
+                from = broker;
+            }
+        }
+        if (from != null && partition.isMovable() && cluster.hasSeveralRacks()) {
+            int crowded = partition.replicasInRackOf(from);
+            BrokerModel to = cluster.bestFor(partition, from,
+                    each -> partition.replicasInRackOf(each) <= crowded - 2 && each.hasRoomFor(partition.sizeBytes()));
+            if (to != null) {
+                move(partition, from, to, MoveReason.RACKS);
+            }
+        }
+    }
+
+    /** Moves the largest replicas that are smaller than the excess, and then the smallest one that ends it. */
+    private Pass relieve(BrokerModel full) {
+        List<PartitionModel> held = largestFirst(
+                partition -> partition.replicas().contains(full) && partition.isMovable() && partition.sizeBytes() > 0);
+        List<PartitionModel> larger = new ArrayList<>();
+        return Pass.sequence(List.of(
+                () -> Pass.forEach(held, partition -> {
+                    if (partition.sizeBytes() <= -full.roomBytes()) {
+                        moveOff(full, partition);
+                    } else {
+                        larger.add(partition);
+                    }
+                }), () -> {
+                    Collections.reverse(larger);
+                    return Pass.forEach(larger, partition -> moveOff(full, partition));
+                }, () -> {
+                    if (full.roomBytes() < 0) {
+                        obstacles.add(new Obstacle(MoveReason.DISK, null, full.id(), Obstacle.Cause.NO_ROOM));
+                    }
+                    return Pass.NONE;
+                }));
+    }
+
+    private void moveOff(BrokerModel full, PartitionModel partition) {
+        BrokerModel to = full.roomBytes() >= 0 ? null : cluster.bestFor(partition, full,
+                each -> partition.canMove(full, each)
+                        && each.hasRoomFor(partition.sizeBytes() + each.capacity().maxBytes() / MARGIN_PART));
+        if (to != null) {
+            move(partition, full, to, MoveReason.DISK);
+        }
+    }
+
+    private List<PartitionModel> largestFirst(Predicate<PartitionModel> filter) {
+        cluster.charge(cluster.partitions().size());
+        return cluster.partitions().stream().filter(filter)
+                .sorted(Comparator.comparingLong(PartitionModel::sizeBytes).reversed()).toList();
+    }
+
+    private void move(PartitionModel partition, BrokerModel from, BrokerModel to, MoveReason reason) {
+        partition.move(from, to, reason);
+        cluster.changed();
+    }
+}

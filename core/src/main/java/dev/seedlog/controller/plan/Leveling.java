@@ -1,0 +1,83 @@
+package dev.seedlog.controller.plan;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/**
+ * Evens out one quantity over the open brokers. The broker that has most gives to the one that has least, or else to
+ * the next. The pass is over when no pair with a large enough gap has anything to shift.
+ */
+final class Leveling implements Pass {
+    /** Narrows the gap between two brokers by one change. */
+    @FunctionalInterface
+    interface Shift {
+        /** Returns false if no change is allowed. */
+        boolean tryShift(BrokerModel from, BrokerModel to);
+    }
+
+    private final ClusterModel cluster;
+    private final ToLongFunction<BrokerModel> quantity;
+    private final long minGap;
+    private final Shift shift;
+    private final Comparator<BrokerModel> order;
+    /** The open brokers in that order. A shift changes two of them, so sorting again is cheap. */
+    private final List<BrokerModel> ascending;
+    private final long[] quantities;
+    private final BitSet exhausted = new BitSet();
+    private final BitSet failedPairs = new BitSet();
+
+    /** @param tieBreaker orders brokers with the same quantity */
+    Leveling(ClusterModel cluster, ToLongFunction<BrokerModel> quantity, ToLongFunction<BrokerModel> tieBreaker,
+            long minGap, Shift shift) {
+        this.cluster = cluster;
+        this.quantity = quantity;
+        this.minGap = minGap;
+        this.shift = shift;
+        this.quantities = new long[cluster.brokers().size()];
+        this.ascending = new ArrayList<>(cluster.open());
+        ascending.forEach(this::measure);
+        this.order = (one, other) -> {
+            int byQuantity = Long.compare(quantities[one.index()], quantities[other.index()]);
+            return byQuantity != 0 ? byQuantity
+                    : Long.compare(tieBreaker.applyAsLong(one), tieBreaker.applyAsLong(other));
+        };
+    }
+
+    @Override
+    public boolean step() {
+        cluster.charge(ascending.size());
+        ascending.sort(order);
+        int top = ascending.size() - 1;
+        while (top >= 0 && exhausted.get(ascending.get(top).index())) {
+            top--;
+        }
+        if (top < 0 || !hasGap(ascending.get(top), ascending.get(0))) {
+            return false;
+        }
+        BrokerModel from = ascending.get(top);
+        for (int i = 0; hasGap(from, ascending.get(i)); i++) {
+            BrokerModel to = ascending.get(i);
+            int pair = from.index() * quantities.length + to.index();
+            if (!failedPairs.get(pair) && shift.tryShift(from, to)) {
+                measure(from);
+                measure(to);
+                cluster.changed();
+                return true;
+            }
+            failedPairs.set(pair);
+        }
+        exhausted.set(from.index());
+        return true;
+    }
+
+    private boolean hasGap(BrokerModel from, BrokerModel to) {
+        return quantities[from.index()] - quantities[to.index()] >= minGap;
+    }
+
+    private void measure(BrokerModel broker) {
+        quantities[broker.index()] = quantity.applyAsLong(broker);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.seedlog.controller.plan;
+
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.IntList;
+
+/** The sizes of replicas, as far as their brokers have reported them. */
+@FunctionalInterface
+public interface LogSizes {
+    /** The local bytes of a replica; 0 if they are unknown. */
+    long sizeBytes(int brokerId, TopicPartitionId partition);
+
+    /** The size of a partition's largest replica, so that a dead broker's figures are not missed. */
+    default long sizeBytes(IntList replicas, TopicPartitionId partition) {
+        long largest = 0;
+        for (int i = 0; i < replicas.size(); i++) {
+            largest = Math.max(largest, sizeBytes(replicas.getInt(i), partition));
+        }
+        return largest;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.seedlog.controller.plan;
+
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.metadata.MoveReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A goal that the plan does not reach.
+ *
+ * @param partition null if the obstacle concerns a whole broker
+ * @param brokerId the broker that a replica should leave, or with REQUESTED go to; -1 with REPLICATION_FACTOR
+ */
+public record Obstacle(MoveReason goal, @Nullable TopicPartition partition, int brokerId, Cause cause) {
+    /** The causes. */
+    public enum Cause {
+        /** No replica can be copied, because the partition has no leader. */
+        NO_LEADER,
+        /** A reassignment is in progress. */
+        REASSIGNING,
+        /** No {@linkplain Availability#OPEN open} broker lacks the partition. */
+        NO_BROKER,
+        /** The open brokers are in racks that have the partition already. */
+        LOSES_RACK,
+        /** The suitable brokers are at the limit of their disks or replicas. */
+        NO_ROOM
+    }
+
+    /** The partition or the broker, such as {@code orders-3} or {@code broker 2}. */
+    public String subject() {
+        return partition == null ? "broker " + brokerId : partition.toString();
+    }
+
+    /** The reason, as the rest of a sentence that begins with the {@link #subject}. */
+    public String reason() {
+        String limits = " below seedlog.balancer.max.disk.percent and seedlog.broker.max.replicas";
+        if (partition == null) {
+            return "is too full, and no other broker has room for its replicas" + limits;
+        }
+        boolean isChosen = goal == MoveReason.REQUESTED;
+        return switch (goal) {
+            case EVACUATION -> "cannot leave broker " + brokerId;
+            case REQUESTED -> "cannot move to broker " + brokerId;
+            default -> "cannot change its replication factor";
+        } + ", because " + switch (cause) {
+            case NO_LEADER -> "it has no leader to copy from";
+            case REASSIGNING -> "another reassignment is in progress";
+            case NO_BROKER -> (isChosen ? "that broker is" : "all brokers without a replica of it are")
+                    + " down, cordoned, in maintenance or being removed";
+            case LOSES_RACK -> "it would lose a rack: the only available brokers are in its other racks";
+            case NO_ROOM -> (isChosen ? "that broker has no room" : "no suitable broker has room") + limits;
+        };
+    }
+}

@@ -1,0 +1,62 @@
+package dev.seedlog.controller.plan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The movable partitions that each broker can give away during one {@link Leveling}. */
+final class PartitionsByBroker {
+    /** A search ends after so many suitable partitions. More would cost time and improve little. */
+    private static final int MAX_CANDIDATES = 16;
+
+    private final ClusterModel cluster;
+    private final List<List<PartitionModel>> held = new ArrayList<>();
+    /** The position after each broker's last search, so that all its partitions get their turn. */
+    private final int[] cursors;
+
+    /** @param holders the brokers that count as having a partition */
+    PartitionsByBroker(ClusterModel cluster, List<PartitionModel> partitions,
+            Function<PartitionModel, List<BrokerModel>> holders) {
+        this.cluster = cluster;
+        this.cursors = new int[cluster.brokers().size()];
+        cluster.brokers().forEach(broker -> held.add(new ArrayList<>()));
+        cluster.charge(partitions.size() + cursors.length);
+        for (PartitionModel partition : partitions) {
+            if (partition.isMovable()) {
+                holders.apply(partition).forEach(broker -> held.get(broker.index()).add(partition));
+            }
+        }
+    }
+
+    /** A broker's partitions, for a caller that visits all of them. */
+    List<PartitionModel> of(BrokerModel broker) {
+        cluster.charge(held.get(broker.index()).size());
+        return held.get(broker.index());
+    }
+
+    /** The first in an order, among some of a broker's partitions that pass a filter; null if none does. */
+    @Nullable PartitionModel find(BrokerModel broker, Predicate<PartitionModel> filter,
+            Comparator<PartitionModel> order) {
+        List<PartitionModel> partitions = held.get(broker.index());
+        PartitionModel best = null;
+        int visits = 0;
+        for (int found = 0; visits < partitions.size() && found < MAX_CANDIDATES; visits++) {
+            cursors[broker.index()] = (cursors[broker.index()] + 1) % partitions.size();
+            PartitionModel partition = partitions.get(cursors[broker.index()]);
+            if (filter.test(partition)) {
+                found++;
+                best = best == null || order.compare(partition, best) < 0 ? partition : best;
+            }
+        }
+        cluster.charge(visits);
+        return best;
+    }
+
+    void transfer(PartitionModel partition, BrokerModel from, BrokerModel to) {
+        held.get(from.index()).remove(partition);
+        held.get(to.index()).add(partition);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.seedlog.controller.session;
+
+import dev.seedlog.metadata.TopicPartitionId;
+import dev.seedlog.wire.extension.LogSizesField;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The sizes of a broker's logs at one moment.
+ *
+ * @param round the last request for sizes before they arrived
+ * @param deletedBytes the size of logs that the broker has deleted, and that are still on its disks
+ * @param logs sorted by partition
+ */
+public record ReportedSizes(long round, long deletedBytes, List<LogSizesField.Entry> logs) {
+    static final ReportedSizes NONE = new ReportedSizes(0, 0, List.of());
+
+    private static final Comparator<LogSizesField.Entry> ORDER =
+            Comparator.comparing(LogSizesField.Entry::topicId).thenComparingInt(LogSizesField.Entry::partition);
+
+    static ReportedSizes of(long round, LogSizesField field) {
+        return new ReportedSizes(round, field.deletedBytes(), field.logs().stream().sorted(ORDER).toList());
+    }
+
+    /** The size of a log; 0 if the broker had none. */
+    public long sizeBytes(TopicPartitionId id) {
+        int index = Collections.binarySearch(logs, new LogSizesField.Entry(id.topicId(), id.partitionId(), 0), ORDER);
+        return index < 0 ? 0 : logs.get(index).sizeBytes();
+    }
+}

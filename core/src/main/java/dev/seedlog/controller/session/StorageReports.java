@@ -1,0 +1,89 @@
+package dev.seedlog.controller.session;
+
+import dev.seedlog.wire.extension.DiskUsageField;
+import dev.seedlog.wire.extension.LogSizesField;
+import dev.seedlog.wire.message.BrokerHeartbeatRequest;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/**
+ * The figures of the brokers' disks and logs. Each heartbeat has the used space. The sizes of the logs are many, so a
+ * broker sends them only when the response to its heartbeat has asked. Kafka's brokers send neither.
+ */
+public final class StorageReports {
+    private static final int PERCENT = 100;
+
+    private final Map<Integer, DiskUsageField> disks = new TreeMap<>();
+    private final Map<Integer, ReportedSizes> sizes = new TreeMap<>();
+    /** The number of requests for sizes since they were last dropped. */
+    private long round;
+
+    /** Takes the figures of a heartbeat, and returns whether the broker should send its sizes. */
+    public boolean onHeartbeat(BrokerHeartbeatRequest heartbeat) {
+        DiskUsageField usage = DiskUsageField.in(heartbeat);
+        if (usage == null) {
+            forget(heartbeat.brokerId());
+            return false;
+        }
+        disks.put(heartbeat.brokerId(), usage);
+        LogSizesField reported = LogSizesField.in(heartbeat);
+        if (reported != null && round > 0) {
+            sizes.put(heartbeat.brokerId(), ReportedSizes.of(round, reported));
+        }
+        return owesSizes(heartbeat.brokerId(), round);
+    }
+
+    /** Asks all brokers for new sizes, and returns the number of this request. */
+    public long requestSizes() {
+        return ++round;
+    }
+
+    /** Whether a broker reports figures, and has not responded to this request or a later one. */
+    public boolean owesSizes(int brokerId, long request) {
+        return disks.containsKey(brokerId) && sizesOf(brokerId).round() < request;
+    }
+
+    public boolean hasRequestedSizes() {
+        return round > 0;
+    }
+
+    /** Frees the memory of the sizes. */
+    public void dropSizes() {
+        round = 0;
+        sizes.clear();
+    }
+
+    /** The last sizes of a broker; none if it has not reported any. */
+    public ReportedSizes sizesOf(int brokerId) {
+        return sizes.getOrDefault(brokerId, ReportedSizes.NONE);
+    }
+
+    /** The used space of a broker's disks, without logs that it has deleted; 0 if that is unknown. */
+    public long usedBytes(int brokerId) {
+        DiskUsageField usage = disks.get(brokerId);
+        return usage == null ? 0 : usage.usedBytes() - sizesOf(brokerId).deletedBytes();
+    }
+
+    /** A part of the space of a broker's disks; empty if that is unknown. */
+    public OptionalLong percentOfDisks(int brokerId, int percent) {
+        DiskUsageField usage = disks.get(brokerId);
+        return usage == null || usage.totalBytes() <= 0 ? OptionalLong.empty()
+                : OptionalLong.of((long) ((double) usage.totalBytes() * percent / PERCENT));
+    }
+
+    /** Whether a broker's disks are known to be fuller than a limit. */
+    public boolean isAbove(int brokerId, int percent) {
+        return usedBytes(brokerId) > percentOfDisks(brokerId, percent).orElse(Long.MAX_VALUE);
+    }
+
+    void forget(int brokerId) {
+        disks.remove(brokerId);
+        sizes.remove(brokerId);
+    }
+
+    void clear() {
+        disks.clear();
+        dropSizes();
+    }
+}

@@ -1,0 +1,23 @@
+package dev.seedlog.metadata;
+
+import java.util.Locale;
+
+/** The goal that a move serves, the most urgent first. The names are stored in the metadata and sent to clients. */
+public enum MoveReason {
+    /** An operator has chosen the replicas. */
+    REQUESTED,
+    REPLICATION_FACTOR,
+    /** A broker is decommissioned or dead. */
+    EVACUATION,
+    RACKS,
+    /** A broker's disks are above their limit. */
+    DISK,
+    REPLICA_COUNT,
+    BYTES,
+    LEADERS;
+
+    /** The name in lower case, with blanks. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

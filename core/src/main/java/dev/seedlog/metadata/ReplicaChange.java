@@ -1,0 +1,22 @@
+package dev.seedlog.metadata;
+
+import dev.seedlog.wire.IntList;
+import java.util.List;
+
+/**
+ * The change of a partition's replicas that one of the balancer's moves makes.
+ *
+ * @param from the replicas before, preferred leader first
+ * @param to the replicas after
+ */
+public record ReplicaChange(MoveReason reason, IntList from, IntList to) {
+    /** The brokers that get a replica. */
+    public List<Integer> added() {
+        return to.stream().filter(broker -> !from.containsInt(broker)).toList();
+    }
+
+    /** The brokers that lose their replica. */
+    public List<Integer> removed() {
+        return from.stream().filter(broker -> !to.containsInt(broker)).toList();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.seedlog.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.replica.Replicas;
+import dev.seedlog.server.shard.ShardMailbox;
+import dev.seedlog.wire.extension.DiskUsageField;
+import dev.seedlog.wire.extension.LogSizesField;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Measures a broker's disks for each heartbeat, and collects the sizes of all shards' logs when they are asked for. */
+final class StorageReporter {
+    private final Replicas replicas;
+    private final ShardMailbox mailbox;
+    private final List<LogSizesField> parts = new ArrayList<>();
+    /** Null unless sizes are being collected. */
+    private @Nullable Runnable whenCollected;
+    private @Nullable LogSizesField collected;
+
+    /** @param replicas those of the first shard */
+    StorageReporter(Replicas replicas, ShardMailbox mailbox) {
+        this.replicas = replicas;
+        this.mailbox = mailbox;
+    }
+
+    /** The sizes of one shard's logs. */
+    static LogSizesField sizesOf(Replicas replicas) {
+        return new LogSizesField(
+                replicas.directories().all().stream().mapToLong(each -> each.deleter().pendingBytes()).sum(),
+                replicas.all().stream().filter(replica -> replica.log() != null)
+                        .map(replica -> new LogSizesField.Entry(replica.topicId(), replica.partition(),
+                                replica.requireLog().sizeBytes()))
+                        .toList());
+    }
+
+    /** The sum of the online directories. One that cannot be measured is left out. */
+    DiskUsageField diskUsage() {
+        long totalBytes = 0;
+        long usedBytes = 0;
+        for (LogStore directory : replicas.directories().all()) {
+            if (directory.health().isOnline() && directory.space().totalBytes() > 0) {
+                totalBytes += directory.space().totalBytes();
+                usedBytes += directory.space().totalBytes() - directory.space().freeBytes();
+            }
+        }
+        return new DiskUsageField(totalBytes, usedBytes);
+    }
+
+    /** Asks all shards for their sizes, unless that is in progress. */
+    void collectSizes(Runnable done) {
+        if (whenCollected == null) {
+            whenCollected = done;
+            mailbox.sendToOthers(new ShardControlMessage.MeasureLogs());
+            onSizes(sizesOf(replicas));
+        }
+    }
+
+    /** Takes the sizes of one shard. */
+    void onSizes(LogSizesField ofShard) {
+        parts.add(ofShard);
+        if (parts.size() == mailbox.count()) {
+            collected = new LogSizesField(parts.stream().mapToLong(LogSizesField::deletedBytes).sum(),
+                    parts.stream().flatMap(part -> part.logs().stream()).toList());
+            parts.clear();
+            Runnable done = requireNonNull(whenCollected);
+            whenCollected = null;
+            done.run();
+        }
+    }
+
+    /** Returns the collected sizes once; otherwise null. The controller asks again if their heartbeat is lost. */
+    @Nullable LogSizesField takeSizes() {
+        LogSizesField sizes = collected;
+        collected = null;
+        return sizes;
+    }
+}

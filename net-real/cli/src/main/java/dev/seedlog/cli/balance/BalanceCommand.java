@@ -1,0 +1,41 @@
+package dev.seedlog.cli.balance;
+
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.help.Examples;
+import dev.seedlog.client.admin.BalancerCalls;
+import dev.seedlog.wire.extension.BalancerAction;
+import dev.seedlog.wire.extension.BalancerRequestField;
+import picocli.CommandLine.Command;
+
+/** Evens out the brokers. */
+@Command(name = "balance", description = {"Spreads replicas and leaders evenly over the brokers.",
+    "The command shows the plan, and acts only with --execute. Racks and room on disks come first, then the number of"
+            + " each topic's replicas, of all replicas, their bytes, and the preferred leaders.",
+    "The settings seedlog.balancer.* set the pace, and let the controller balance by itself."},
+        subcommands = {BalanceStatus.class, BalanceCancel.class})
+@Examples({"seedlog balance", "seedlog balance --execute", "seedlog balance status"})
+public final class BalanceCommand extends PlannedCommand {
+    BalanceCommand() {
+    }
+
+    @Override
+    BalancerRequestField request() {
+        return BalancerCalls.of(BalancerAction.BALANCE);
+    }
+
+    @Override
+    String action() {
+        return "balance the cluster";
+    }
+
+    /** Sizes change all the time, so a new plan would not tell a cancellation from the end. */
+    @Override
+    boolean isReached(ClientSession session) {
+        return true;
+    }
+
+    @Override
+    String conclusion() {
+        return "the balance has ended";
+    }
+}

@@ -1,0 +1,64 @@
+package dev.seedlog.cli.balance;
+
+import dev.seedlog.base.json.JsonObject;
+import dev.seedlog.cli.client.Cell;
+import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.Table;
+import dev.seedlog.wire.extension.BalancerPlanField;
+import dev.seedlog.wire.extension.BalancerStatusField;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** Turns the balancer's plans and status into reports. */
+final class BalancerViews {
+    private BalancerViews() {
+    }
+
+    static Report plan(BalancerPlanField plan, int shownMoves) {
+        Table brokers = new Table("BROKER", "RACK", "STATE", "REPLICAS", "LEADERS", "SIZE");
+        plan.brokers().forEach(broker -> brokers.add(broker.id(), Cell.noneIfEmpty(broker.rack()), broker.state(),
+                change(broker.replicasBefore(), broker.replicasAfter(), String::valueOf),
+                change(broker.leadersBefore(), broker.leadersAfter(), String::valueOf),
+                change(broker.bytesBefore(), broker.bytesAfter(), bytes -> Cell.ofBytes(bytes).text())));
+        Table moves = new Table("TOPIC", "PARTITION", "FROM", "TO", "TO COPY", "REASON");
+        plan.moves().subList(0, shownMoves).forEach(move -> moves.add(move.topic(), move.partition(), move.from(),
+                move.to(), Cell.ofBytes(move.copiedBytes()), move.reason()));
+        Cell throttle = Cell.ofBytes(plan.throttleBytesPerSecond());
+        return new Report().field("PARTITIONS TO CHANGE", plan.moveCount())
+                .field("TO COPY", Cell.ofBytes(plan.copiedBytes()))
+                .field("THROTTLE", new Cell(throttle.text() + "/s for each broker", throttle.value()))
+                .table("BROKERS", brokers).table("MOVES", moves).sentences("NOTES", plan.notes());
+    }
+
+    private static Cell change(long before, long after, Function<Long, String> text) {
+        return new Cell(before == after ? text.apply(before) : text.apply(before) + " -> " + text.apply(after),
+                new JsonObject().put("before", before).put("after", after));
+    }
+
+    static Report status(BalancerStatusField status) {
+        Table moves = new Table("TOPIC", "PARTITION", "FROM", "TO", "COPIED", "SIZE", "REASON");
+        status.moves().forEach(move -> moves.add(move.topic(), move.partition(), move.from(), move.to(),
+                Cell.ofBytes(move.copiedBytes()), Cell.ofBytes(move.sizeBytes()), move.reason()));
+        Table stalls = new Table("SUBJECT", "REASON");
+        status.stalls().forEach(stall -> stalls.add(stall.subject(), stall.reason()));
+        return new Report().field("STATE", status.state().toLowerCase(Locale.ROOT))
+                .field("AUTOMATIC", status.isAutomatic()).field("IN MAINTENANCE", status.inMaintenance())
+                .field("MOVES LEFT", status.moves().size() + status.waitingMoves())
+                .field("LEFT TO COPY", Cell.ofBytes(remainingBytes(status))).field("STALLED", status.stallCount())
+                .table("RUNNING", moves).table("STALLS", stalls)
+                .sentences("GOALS", status.goals().stream().map(BalancerViews::describe).toList());
+    }
+
+    static long remainingBytes(BalancerStatusField status) {
+        return status.waitingBytes()
+                + status.moves().stream().mapToLong(move -> move.sizeBytes() - move.copiedBytes()).sum();
+    }
+
+    /** The action of a later release is shown by its name. */
+    private static String describe(BalancerStatusField.GoalEntry goal) {
+        return goal.action().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + (goal.brokerId() < 0 ? "" : " of broker " + goal.brokerId())
+                + (goal.topic().isEmpty() ? "" : goal.partition() < 0 ? " of " + goal.topic()
+                        : " " + goal.topic() + "-" + goal.partition());
+    }
+}

@@ -1,0 +1,76 @@
+package dev.seedlog.cli.balance;
+
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.Pending;
+import dev.seedlog.cli.client.Table;
+import dev.seedlog.cli.help.Examples;
+import dev.seedlog.client.admin.BalancerCalls;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.BalancerAction;
+import dev.seedlog.wire.extension.BalancerPlanField;
+import dev.seedlog.wire.extension.BalancerRequestField;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Empties a broker and removes it from the cluster. */
+@Command(name = "decommission", description = {"Moves all replicas off a living or dead broker, and unregisters it.",
+    "The command shows the plan, and acts only with --execute. From then on the broker gets no new replicas. A node"
+            + " that is a voter of a dynamic quorum leaves it last. Stop the node when the command has ended."})
+@Examples({"seedlog broker decommission 4", "seedlog broker decommission 4 --execute",
+    "seedlog broker decommission 4 --cancel"})
+public final class BrokerDecommission extends PlannedCommand {
+    @Parameters(paramLabel = "ID", description = "The broker's id.")
+    private int brokerId;
+
+    @Option(names = "--force", order = 4, description = "Begins even if some partitions cannot move yet, or lose a"
+            + " rack. No replica goes before its successor is in sync.")
+    private boolean force;
+
+    @Option(names = "--cancel", order = 5, description = "Ends a decommission. The broker keeps the replicas that it"
+            + " still has.")
+    private boolean cancel;
+
+    BrokerDecommission() {
+    }
+
+    @Override
+    protected void run(ClientSession session) {
+        if (!cancel) {
+            super.run(session);
+            return;
+        }
+        session.call("cancel the decommission of broker " + brokerId, BalancerCalls.execute(cancellation()));
+        print(new Table("BROKER", "DECOMMISSIONING").add(brokerId, false));
+    }
+
+    private BalancerRequestField cancellation() {
+        return BalancerCalls.ofBroker(BalancerAction.CANCEL_DECOMMISSION, brokerId, false);
+    }
+
+    @Override
+    BalancerRequestField request() {
+        return BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, brokerId, force);
+    }
+
+    @Override
+    String action() {
+        return "decommission broker " + brokerId;
+    }
+
+    /** The controller is asked, because a broker's metadata may lag. */
+    @Override
+    boolean isReached(ClientSession session) {
+        Pending<BalancerPlanField> probe = session.start(action(), BalancerCalls.plan(cancellation()));
+        if (probe.error() == ErrorCode.BROKER_ID_NOT_REGISTERED) {
+            return true;
+        }
+        probe.check();
+        return false;
+    }
+
+    @Override
+    String conclusion() {
+        return "broker " + brokerId + " is empty and unregistered";
+    }
+}

@@ -1,0 +1,37 @@
+package dev.seedlog.cli.balance;
+
+import dev.seedlog.cli.client.ClientCommand;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.help.Examples;
+import dev.seedlog.client.admin.BalancerCalls;
+import dev.seedlog.wire.extension.BalancerAction;
+import dev.seedlog.wire.extension.BalancerPlanField;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Begins or ends the maintenance of a broker. */
+@Command(name = "maintenance", description = {"Moves the leaderships off a broker, until --end.",
+    "The broker still follows, and leads only partitions that no other broker can lead. The mode outlasts restarts."
+            + " The automatic balancer does not replace a broker in maintenance, however long it is down."})
+@Examples({"seedlog broker maintenance 2", "seedlog broker maintenance 2 --end"})
+public final class BrokerMaintenance extends ClientCommand {
+    @Parameters(paramLabel = "ID", description = "The broker's id.")
+    private int brokerId;
+
+    @Option(names = "--end", description = "Ends the maintenance, and elects the broker where it is preferred.")
+    private boolean end;
+
+    BrokerMaintenance() {
+    }
+
+    @Override
+    protected void run(ClientSession session) {
+        BalancerPlanField result = session.call((end ? "end" : "begin") + " the maintenance of broker " + brokerId,
+                BalancerCalls.execute(BalancerCalls.ofBroker(
+                        end ? BalancerAction.END_MAINTENANCE : BalancerAction.BEGIN_MAINTENANCE, brokerId, false)));
+        print(new Report().field("BROKER", brokerId).field("IN MAINTENANCE", !end)
+                .field("LEADERSHIPS MOVED", result.moveCount()).sentences("NOTES", result.notes()));
+    }
+}

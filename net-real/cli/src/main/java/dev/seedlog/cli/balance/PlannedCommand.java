@@ -1,0 +1,71 @@
+package dev.seedlog.cli.balance;
+
+import dev.seedlog.cli.client.ClientCommand;
+import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.client.admin.BalancerCalls;
+import dev.seedlog.wire.extension.BalancerPlanField;
+import dev.seedlog.wire.extension.BalancerRequestField;
+import java.util.function.Predicate;
+import picocli.CommandLine.Option;
+
+/** A command that shows the balancer's plan for a request, and with {@code --execute} follows it to its end. */
+abstract class PlannedCommand extends ClientCommand {
+    private static final int SHOWN_MOVES = 10;
+
+    @Option(names = "--execute", order = 1, description = "Starts the moves, and shows their progress on standard"
+            + " error. The controller continues if the command ends.")
+    private boolean execute;
+
+    @Option(names = "--detach", order = 2, description = "With --execute, returns without waiting for the moves.")
+    private boolean detach;
+
+    @Option(names = {"-a", "--all"}, order = 3, description = "Lists all moves, up to 10,000, as --json does.")
+    private boolean all;
+
+    /** The request to the balancer. */
+    abstract BalancerRequestField request();
+
+    /** A verb with its object, such as "decommission broker 4". */
+    abstract String action();
+
+    /** Whether a goal that the balancer no longer has was reached, and not cancelled. */
+    abstract boolean isReached(ClientSession session);
+
+    /** The sentence after the goal is reached. */
+    abstract String conclusion();
+
+    @Override
+    protected void validate() {
+        if (detach && !execute) {
+            throw CommandFailure.usage("--detach needs --execute");
+        }
+    }
+
+    @Override
+    protected void run(ClientSession session) {
+        BalancerPlanField plan =
+                session.call(action(), execute ? BalancerCalls.execute(request()) : BalancerCalls.plan(request()));
+        int shown = all || isJson() ? plan.moves().size() : Math.min(SHOWN_MOVES, plan.moves().size());
+        print(BalancerViews.plan(plan, shown));
+        if (shown < plan.moveCount()) {
+            warn(plan.moveCount() - shown + " moves are not listed" + (all || isJson() ? "" : "; --all lists them"));
+        }
+        if (!execute) {
+            warn("nothing was changed; --execute " + (plan.moveCount() == 0 ? "continues" : "starts these moves"));
+        } else if (detach) {
+            warn("the controller has begun; 'seedlog balance status' shows the progress");
+        } else {
+            new ProgressWatch(session, this::warn).until(status -> !BalancerCalls.hasGoal(status, request()));
+            if (!isReached(session)) {
+                throw CommandFailure.failed("cannot " + action() + ": it was cancelled or replaced meanwhile");
+            }
+            warn(conclusion());
+        }
+    }
+
+    /** Whether a new plan for the request has no move of this kind. */
+    final boolean leavesNo(ClientSession session, Predicate<BalancerPlanField.MoveEntry> isOwn) {
+        return session.call(action(), BalancerCalls.plan(request())).moves().stream().noneMatch(isOwn);
+    }
+}
