@@ -28,7 +28,6 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.ReplicatedMachine;
 import dev.seedlog.metadata.BootstrapRecords;
-import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
@@ -220,8 +219,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     public Decision<MetadataRecord, ?> onDeadline(DecisionPoint at) {
         for (int stale = sessions.stale(image.cluster(), at.nowNanos()); stale >= 0; stale =
                 sessions.stale(image.cluster(), at.nowNanos())) {
-            BrokerImage broker = requireNonNull(image.cluster().broker(stale));
-            List<MetadataRecord> records = new BrokerHeartbeatHandler(image, schema, sessions).fenceBroker(broker, at);
+            List<MetadataRecord> records = new BrokerHeartbeatHandler(image, schema, sessions)
+                    .fenceBroker(requireNonNull(image.cluster().broker(stale)), at);
             if (!records.isEmpty()) {
                 return Decision.splittable(records, null);
             }

@@ -160,7 +160,9 @@ final class BrokerRole {
         if (delta.mayHaveUnfenced(config.nodeId())) {
             catchUp.restart();
         }
-        noteFencing(!image.cluster().isActive(config.nodeId()));
+        if (registered() != null) {
+            noteFencing(!image.cluster().isActive(config.nodeId()));
+        }
         limitConnections(image);
     }
 
