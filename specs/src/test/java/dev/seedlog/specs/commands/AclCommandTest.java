@@ -88,4 +88,32 @@ class AclCommandTest {
                 .forEach((options, error) -> CommandRun.against("localhost:1").run("acl create " + options)
                         .fails(ExitStatus.USAGE, error));
     }
+
+    @Test
+    void namesThatNoClientOrTopicCanHaveAreRejected() {
+        Map.of("-u team:ann -t orders", "write User:team:ann",
+                "-u user:ann -t orders", "only principals of the type User",
+                "-u User: -t orders", "needs the name of a user",
+                "-u team-* -t orders", "the * in 'team-*' is no wildcard",
+                "-u ann -t orders,payments", "no topic can match",
+                "-u ann -t orders --host 10.0.0", "is no IP address",
+                "-u ann -t orders --host 10.0.0.1:9092", "is no IP address",
+                "-u ann -t orders --host 10.0.0.01", "as text",
+                "-u ann -t orders --host ::1", "as text")
+                .forEach(
+                        (options, error) -> CommandRun.against("localhost:1").run("acl create --deny -o all " + options)
+                                .fails(ExitStatus.USAGE, error));
+    }
+
+    @Test
+    void aUserWithAColonIsFoundByItsName() {
+        try (var cluster = ClusterDriver.real().config("super.users", "User:ANONYMOUS")
+                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer").start()) {
+            CommandRun.of(cluster, "acl create -u User:team:ann --deny -o all -t orders --host 10.0.0.1"
+                    + " --host 2001:db8:0:0:0:0:0:1").succeeds();
+
+            cluster.awaitUntil(
+                    () -> CommandRun.of(cluster, "acl list -u team:ann").succeeds().contains("User:team:ann"));
+        }
+    }
 }

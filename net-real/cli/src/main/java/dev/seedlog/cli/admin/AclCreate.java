@@ -14,6 +14,7 @@ import dev.seedlog.metadata.AddressRange;
 import dev.seedlog.metadata.ResourceType;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +38,11 @@ final class AclCreate extends ClientCommand {
             ResourceType.TRANSACTIONAL_ID.code(), List.of(AclOperation.WRITE, AclOperation.DESCRIBE,
                     AclOperation.TWO_PHASE_COMMIT));
 
+    private static final Pattern TOPIC_CHARACTERS = Pattern.compile("[\\w.-]+");
+    /** Brokers compare a single address as text, with what {@code InetAddress.getHostAddress} returns. */
+    private static final Pattern CANONICAL_ADDRESS =
+            Pattern.compile("((0|[1-9]\\d*)\\.?\\b){4}|((0|[1-9a-f][0-9a-f]*):?\\b){8}(%.+)?");
+
     @Mixin
     private AclOptions options = new AclOptions();
 
@@ -53,22 +59,59 @@ final class AclCreate extends ClientCommand {
     /** Brokers store an ACL that can never match. Its author would believe that something is allowed or denied. */
     private static void requireEffect(AclBinding acl) {
         AclResource resource = acl.resource();
-        boolean isAll = resource.name().equals(AclResource.WILDCARD) && resource.pattern() == AclResource.LITERAL;
-        if (resource.name().endsWith(AclResource.WILDCARD) && !isAll) {
-            throw CommandFailure.usage("the * in '" + resource.name() + "' is no wildcard; write * alone for all names,"
-                    + " or a prefix without * and --prefixed");
-        }
-        if (AddressRange.isMeant(acl.host()) ? AddressRange.parse(acl.host()) == null
-                : !acl.host().matches("\\*|[\\d.]+|.*:.*")) {
-            throw CommandFailure
-                    .usage("--host '" + acl.host() + "' is no IP address or range; brokers do not look up names");
-        }
+        requirePossiblePrincipal(acl.principal());
+        requirePossibleName(resource);
+        requirePossibleHost(acl.host());
         List<AclOperation> checked = requireNonNull(CHECKED.get(resource.type()));
         if (acl.operation() != AclBinding.ALL_OPERATIONS
                 && checked.stream().noneMatch(operation -> operation.code() == acl.operation())) {
             throw CommandFailure.usage(AclOptions.spelled("a " + ResourceType.nameOf(resource.type())
                     + " has no operation '" + AclOperation.nameOf(acl.operation()) + "', only "
                     + checked.stream().map(AclOperation::name).collect(Collectors.joining(", "))));
+        }
+    }
+
+    private static void requirePossiblePrincipal(String principal) {
+        if (!principal.startsWith(AclOptions.USER_PREFIX)) {
+            throw CommandFailure.usage("clients have only principals of the type User, and '" + principal
+                    + "' has another; for a user of this name, write " + AclOptions.USER_PREFIX + principal);
+        }
+        String user = principal.substring(AclOptions.USER_PREFIX.length());
+        if (user.isBlank()) {
+            throw CommandFailure.usage("--principal needs the name of a user");
+        }
+        if (user.length() > 1 && user.endsWith(AclResource.WILDCARD)) {
+            throw CommandFailure.usage("the * in '" + user + "' is no wildcard; write * alone for all users, or repeat"
+                    + " --principal");
+        }
+    }
+
+    private static void requirePossibleName(AclResource resource) {
+        String name = resource.name();
+        if (name.equals(AclResource.WILDCARD) && resource.pattern() == AclResource.LITERAL) {
+            return;
+        }
+        if (name.endsWith(AclResource.WILDCARD)) {
+            throw CommandFailure.usage("the * in '" + name + "' is no wildcard; write * alone for all names,"
+                    + " or a prefix without * and --prefixed");
+        }
+        if (resource.type() == ResourceType.TOPIC.code() && !TOPIC_CHARACTERS.matcher(name).matches()) {
+            throw CommandFailure.usage("no topic can match '" + name + "', since names have only letters, digits, '.',"
+                    + " '_' and '-'; repeat --topic for several");
+        }
+    }
+
+    private static void requirePossibleHost(String host) {
+        if (host.equals(AclBinding.ALL_HOSTS)) {
+            return;
+        }
+        boolean isRange = AddressRange.isMeant(host);
+        if (AddressRange.parse(isRange ? host : host + "/0") == null) {
+            throw CommandFailure.usage("--host '" + host + "' is no IP address or range; brokers do not look up names");
+        }
+        if (!isRange && !CANONICAL_ADDRESS.matcher(host).matches()) {
+            throw CommandFailure.usage("brokers compare --host '" + host + "' as text; write all its numbers, in lower"
+                    + " case and without leading zeros, as in 10.0.0.1 or 2001:db8:0:0:0:0:0:1");
         }
     }
 

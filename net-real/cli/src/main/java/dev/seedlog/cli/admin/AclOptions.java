@@ -24,8 +24,10 @@ import picocli.CommandLine.Option;
 /** The options that name ACLs: to create them, or as a filter in which a missing option matches everything. */
 final class AclOptions {
 
+    static final String USER_PREFIX = "User:";
+
     private static final String ALL = "all";
-    private static final String ALL_USERS = "User:*";
+    private static final String ALL_USERS = USER_PREFIX + "*";
 
     @Option(names = {"-u", "--principal"}, paramLabel = "USER",
             description = "A user such as alice, or a principal such as User:alice; * for all users. Repeatable.")
@@ -156,6 +158,7 @@ final class AclOptions {
     private boolean matches(AclBinding acl, boolean includesBroader) {
         Set<Byte> codes = operationsOn(acl.resource().type());
         return (principals.isEmpty() || principals().contains(acl.principal())
+                || principals.stream().anyMatch(name -> acl.principal().equals(USER_PREFIX + name))
                 || includesBroader && acl.principal().equals(ALL_USERS))
                 && (hosts.isEmpty() || hosts.contains(acl.host())
                         || includesBroader && coversAnyHost(acl))
@@ -169,7 +172,7 @@ final class AclOptions {
     }
 
     private List<String> principals() {
-        return principals.stream().map(name -> name.contains(":") ? name : "User:" + name).toList();
+        return principals.stream().map(name -> name.contains(":") ? name : USER_PREFIX + name).toList();
     }
 
     private List<AclResource> resources() {
