@@ -1,10 +1,13 @@
 package dev.seedlog.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.ConfigException;
+import dev.seedlog.base.config.JaasFile;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.quorum.InitialMetadata;
 import dev.seedlog.real.SystemRandom;
@@ -66,6 +69,21 @@ class BitnamiVariablesTest extends ImageFixture {
                 "KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=SCRAM-SHA-512", "KAFKA_INTER_BROKER_PASSWORD=a,b]",
                 "KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL=PLAIN", "KAFKA_CONTROLLER_PASSWORD=c",
                 "KAFKA_CLIENT_USERS=ann;bob", "KAFKA_CLIENT_PASSWORDS=d;e");
+    }
+
+    @Test
+    void aJaasFileIsOnlyReadForPasswordsThatTheVariablesLack() {
+        JaasFile missing = section -> {
+            throw new ConfigException("there is no such file");
+        };
+        NodeConfig withoutOwnPassword = configure(LISTENERS, SASL, "KAFKA_CFG_INTER_BROKER_LISTENER_NAME=NODES",
+                "KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=SCRAM-SHA-512",
+                "KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL=PLAIN", "KAFKA_CONTROLLER_PASSWORD=c",
+                "KAFKA_CLIENT_PASSWORDS=d");
+
+        assertEquals(3, withSasl().withLogins(missing).sasl().listener("CLIENT").mechanisms().size());
+        assertEquals("there is no such file",
+                assertThrows(ConfigException.class, () -> withoutOwnPassword.withLogins(missing)).getMessage());
     }
 
     @Test

@@ -91,6 +91,10 @@ final class BitnamiUsers {
         return mechanisms.flatMap(name -> SaslMechanism.find(name).stream()).distinct();
     }
 
+    /**
+     * Gives each mechanism a module, so that a JAAS file in {@code KAFKA_OPTS} is only read for passwords that the
+     * variables lack. Old set-ups name a file that no longer exists.
+     */
     private void addLoginModules(String listener) {
         boolean ofControllers = ImageListeners.ofControllers(settings).contains(listener);
         boolean ofBrokers = settings.list(INTER_BROKER_LISTENER_NAME).contains(listener)
@@ -98,9 +102,12 @@ final class BitnamiUsers {
         Map<String, String> own = ofControllers ? read(CONTROLLER) : ofBrokers ? read(BROKER) : Map.of();
         Map<String, String> users = ofControllers ? new LinkedHashMap<>() : read(CLIENTS);
         users.putAll(own);
+        List<String> ofOwnLogin = ofControllers ? settings.list(SASL_MECHANISM_CONTROLLER_PROTOCOL)
+                : ofBrokers ? settings.list(SASL_MECHANISM_INTER_BROKER_PROTOCOL) : List.of();
         for (SaslMechanism mechanism : known(mechanismsOf(listener).stream()).toList()) {
+            boolean lacksOwnLogin = own.isEmpty() && ofOwnLogin.contains(mechanism.mechanismName());
             boolean isPlain = mechanism == SaslMechanism.PLAIN;
-            if (isPlain ? !users.isEmpty() : mechanism.isScram() && !own.isEmpty()) {
+            if (isPlain ? !users.isEmpty() : mechanism.isScram() && !lacksOwnLogin) {
                 String key = mechanism.mechanismName().toLowerCase(Locale.ROOT) + "." + SASL_JAAS_CONFIG;
                 settings.addDefault(new ConfigEntry(ImageListeners.keyOf(listener, key),
                         loginModule(mechanism, own, isPlain ? users : Map.of()), SOURCE));
