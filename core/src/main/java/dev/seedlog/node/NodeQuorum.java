@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeQuorum {
 
-    private static final long SHUTDOWN_NANOS = Nanos.ofSeconds(5);
-
     private final NodeParts node;
     private final ShardEnv env;
     private final NodeConfig config;
@@ -182,11 +180,11 @@ final class NodeQuorum {
     }
 
     /** Hands over leadership if this node has it, and stops. */
-    void shutdown(Runnable done) {
+    void shutdown(long timeoutNanos, Runnable done) {
         if (quorum == null) {
             done.run();
         } else {
-            quorum.shutdown(SHUTDOWN_NANOS, done);
+            quorum.shutdown(timeoutNanos, done);
         }
     }
 

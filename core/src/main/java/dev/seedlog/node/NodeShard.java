@@ -3,7 +3,6 @@ package dev.seedlog.node;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.base.Invariant;
-import dev.seedlog.base.Nanos;
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.ProcessRole;
@@ -56,6 +55,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private final StartupReporter startup;
     private final NodeTls tls;
     private final NodeFailure failure;
+    private final StopLimits stopLimits;
     private final Timer handOverLimit;
     private BootState state = BootState.NEW;
     /** The end of the directories; null while they are in use. */
@@ -86,6 +86,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
                 what -> observer.startWaits(config.nodeId(), what));
         this.tls = new NodeTls(config, env);
         this.failure = new NodeFailure(control, others, env.timers(), metadata::closeChannels);
+        this.stopLimits = new StopLimits(env.clock(), BrokerTiming.of(config.config()));
         this.handOverLimit = env.timers().create("controlled shutdown", this::handOver);
     }
 
@@ -262,9 +263,9 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
             return;
         }
         become(BootState.STOPPING);
+        stopLimits.begin();
         if (broker.isPresent() && broker.get().beginShutdown()) {
-            // The node stops even if the controller does not respond.
-            handOverLimit.startIn(Nanos.ofMillis(config.config().getLong(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS)));
+            handOverLimit.startIn(stopLimits.partitionsNanos());
         } else {
             handOver();
         }
@@ -285,7 +286,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         broker.ifPresent(BrokerRole::close);
         CompletionCounter closing = new CompletionCounter(2, this::closeDirectories);
         others.close(closing::oneDone);
-        metadata.shutdown(closing::oneDone);
+        metadata.shutdown(stopLimits.quorumNanos(), closing::oneDone);
     }
 
     private void closeDirectories() {
