@@ -133,7 +133,7 @@ final class QuorumPeers {
                 unreached.add(peer.address + (peer.endedWhy == null ? "" : " (" + peer.endedWhy + ")"));
             }
         }
-        return unreached;
+        return unreached.stream().distinct().toList();
     }
 
     /** Reports the connections. */

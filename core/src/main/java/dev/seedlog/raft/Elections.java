@@ -79,6 +79,9 @@ final class Elections {
 
     void onVoteResponse(int peerId, RaftRequest.Vote request, RaftResponse.Vote response) {
         boolean abstains = response.error() == ABSTENTION;
+        if (peerId < 0) {
+            state.search.onResponse(peerId, request.voter(), abstains || response.error() == ErrorCode.NONE);
+        }
         Outcome outcome = fencing.takeLeader(abstains ? ErrorCode.NONE : response.error(), response.leader());
         if (outcome == Outcome.FAILED) {
             state.peers.backOff(peerId, state.now);
@@ -88,9 +91,9 @@ final class Elections {
             return;
         }
         if (abstains && state.quorum.wasSoleVoter()) {
-            nominee.recordAbstention(peerId);
+            nominee.recordAbstention(request.voter().id());
         } else {
-            nominee.record(peerId, !abstains && response.granted());
+            nominee.record(request.voter().id(), !abstains && response.granted());
         }
     }
 
@@ -161,18 +164,22 @@ final class Elections {
             return RaftOutput.NO_DEADLINE;
         }
         long next = RaftOutput.NO_DEADLINE;
-        OffsetAndEpoch end = state.log.end();
         for (Voter voter : nominee.unrecorded()) {
             int id = voter.key().id();
             if (id == state.localId()) {
                 continue;
             }
             if (state.peers.isReady(id, state.timerNow)) {
-                state.peers.send(id, voter.endpoints(), new RaftRequest.Vote(state.identity.clusterId(), voter.key(),
-                        state.epoch(), state.identity.local(), end.epoch(), end.offset(), preVote), state.now);
+                state.peers.send(id, state.search.endpointsOf(voter), voteRequest(voter, preVote), state.now);
             }
             next = Math.min(next, state.peers.readyAt(id, state.timerNow));
         }
-        return next;
+        return preVote ? Math.min(next, state.search.poll(nominee, voter -> voteRequest(voter, true))) : next;
+    }
+
+    private RaftRequest.Vote voteRequest(Voter voter, boolean preVote) {
+        OffsetAndEpoch end = state.log.end();
+        return new RaftRequest.Vote(state.identity.clusterId(), voter.key(), state.epoch(), state.identity.local(),
+                end.epoch(), end.offset(), preVote);
     }
 }

@@ -124,8 +124,11 @@ final class EpochAnnouncements {
             int id = voter.key().id();
             if (id != state.localId() && !(progress.acknowledged && fetches)
                     && state.peers.isReady(id, state.timerNow)) {
-                state.peers.send(id, voter.endpoints(), new RaftRequest.BeginQuorumEpoch(state.identity.clusterId(),
-                        voter.key(), state.localId(), state.epoch(), state.identity.endpoints()), state.now);
+                state.peers
+                        .send(id, state.search.endpointsOf(voter),
+                                new RaftRequest.BeginQuorumEpoch(state.identity.clusterId(),
+                                        voter.key(), state.localId(), state.epoch(), state.identity.endpoints()),
+                                state.now);
             }
         }
         leader.beginQuorumEpochDeadline = state.now + period;
@@ -140,7 +143,8 @@ final class EpochAnnouncements {
         }
         long next = state.shuttingDown ? RaftOutput.NO_DEADLINE : resigned.electionDeadline;
         for (int id : resigned.unacknowledged) {
-            Endpoints endpoints = state.voters().endpoints(id);
+            Voter voter = state.voters().voter(id);
+            Endpoints endpoints = voter == null ? Endpoints.NONE : state.search.endpointsOf(voter);
             if (!endpoints.isEmpty()) {
                 if (state.peers.isReady(id, state.timerNow)) {
                     state.peers.send(id, endpoints, new RaftRequest.EndQuorumEpoch(state.identity.clusterId(),

@@ -14,8 +14,6 @@ import java.util.List;
  */
 final class Following {
 
-    /** Ids for bootstrap servers, whose node ids are unknown. -1 means "no node" everywhere. */
-    private static final int FIRST_BOOTSTRAP_ID = -2;
     private static final int SUCCESSION_JITTER = 1_000;
 
     private final KernelState state;
@@ -285,7 +283,7 @@ final class Following {
         }
         if (!state.isVoter()) {
             for (int i = 0; i < state.bootstrapServers.size(); i++) {
-                others.add(Voter.of(ReplicaKey.of(FIRST_BOOTSTRAP_ID - i), state.bootstrapServers.get(i)));
+                others.add(Voter.of(ReplicaKey.of(VoterSearch.peerIdOf(i)), state.bootstrapServers.get(i)));
             }
         }
         return others;

@@ -17,6 +17,7 @@ final class KernelState {
     final QuorumStateTracker quorum;
     final LogTracker log;
     final PeerRequests peers;
+    final VoterSearch search;
 
     RoleState role = new UnattachedState(RaftOutput.NO_DEADLINE);
     Endpoints leaderEndpoints = Endpoints.NONE;
@@ -46,6 +47,7 @@ final class KernelState {
         this.quorum = new QuorumStateTracker(identity, persisted, controls, out);
         this.log = new LogTracker(view, out);
         this.peers = new PeerRequests(timeouts, out);
+        this.search = new VoterSearch(this);
     }
 
     int epoch() {

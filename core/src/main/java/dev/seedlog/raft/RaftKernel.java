@@ -45,7 +45,7 @@ public final class RaftKernel {
      * @param timeouts the timeouts
      * @param log the recovered log
      * @param controls the static voters, and the control records in the snapshot and the log
-     * @param bootstrapServers {@code controller.quorum.bootstrap.servers}, to find the leader while no voter is known
+     * @param bootstrapServers {@code controller.quorum.bootstrap.servers}, to find the leader and moved voters
      */
     public record Setup(RaftIdentity identity, RaftTimeouts timeouts, RaftLogView log, ControlHistory controls,
             List<Endpoints> bootstrapServers) {
@@ -292,7 +292,7 @@ public final class RaftKernel {
             following.onUpdateResponse(peerId, update);
         } else {
             state.peers.backOff(peerId, state.now);
-            if (response.error() == ErrorCode.UNSUPPORTED_VERSION) {
+            if (response.error() == ErrorCode.UNSUPPORTED_VERSION && peerId >= 0) {
                 elections.preVoteUnsupported();
             }
         }

@@ -75,6 +75,7 @@ final class RoleChanges {
         Endpoints endpoints = state.isRole(RaftRole.FOLLOWER) ? state.leaderEndpoints : Endpoints.NONE;
         NomineeState nominee = new NomineeState(RaftRole.PROSPECTIVE, state.voters(), state.newElectionDeadline());
         nominee.record(state.localId(), true);
+        state.search.restart();
         enter(nominee, endpoints, -1);
     }
 

@@ -1,0 +1,103 @@
+package dev.seedlog.raft;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Searches the bootstrap servers for dynamic voters that are no longer at their addresses in the log.
+ *
+ * <p>A voter corrects its address with UpdateRaftVoter, which needs a leader (KIP-853). After a majority has moved,
+ * none can be elected at the old addresses. So a prospective candidate that has waited for half an election timeout
+ * also sends its pre-votes to the bootstrap servers, each time for another silent voter. A request names the voter's id
+ * and directory, and any other replica rejects it. So a response without an error identifies the voter, and is its
+ * pre-vote. A rejection is useful too, because it names the leader.
+ *
+ * <p>A found address is used until the next pre-vote, or until the log has another one for that voter. It may be wrong
+ * by then. That is safe, because each vote is checked in the same way.
+ */
+final class VoterSearch {
+
+    private final KernelState state;
+    /** The number of requests that each bootstrap server has rejected, which selects the next voter to ask it for. */
+    private final int[] misses;
+    private final List<Found> found = new ArrayList<>();
+    private long startNanos;
+
+    /** An entry of the voter set, and the address at which that voter has responded. */
+    private record Found(Voter voter, Endpoints endpoints) {
+    }
+
+    VoterSearch(KernelState state) {
+        this.state = state;
+        this.misses = new int[state.bootstrapServers.size()];
+    }
+
+    /** The peer id of a bootstrap server, whose node id is unknown. -1 means "no node" everywhere. */
+    static int peerIdOf(int serverIndex) {
+        return -2 - serverIndex;
+    }
+
+    /** Forgets the found addresses, because a pre-vote begins. */
+    void restart() {
+        found.clear();
+        startNanos = state.now + state.timeouts.electionNanos() / 2;
+    }
+
+    /** The addresses to which requests for a voter go. */
+    Endpoints endpointsOf(Voter voter) {
+        return found.stream().filter(each -> each.voter().equals(voter)).map(Found::endpoints).findFirst()
+                .orElse(voter.endpoints());
+    }
+
+    /**
+     * Asks the bootstrap servers for the voters that have not responded.
+     *
+     * @param preVote creates the request for a voter
+     * @return the time of the next attempt
+     */
+    long poll(NomineeState nominee, Function<Voter, RaftRequest.Vote> preVote) {
+        if (misses.length == 0 || state.controls.lastVersion() < ControlHistory.DYNAMIC_VOTERS_VERSION) {
+            return RaftOutput.NO_DEADLINE;
+        }
+        if (!state.isDue(startNanos)) {
+            return startNanos;
+        }
+        long next = RaftOutput.NO_DEADLINE;
+        for (int i = 0; i < misses.length; i++) {
+            List<Voter> wanted = possibleAt(state.bootstrapServers.get(i), nominee.unrecorded());
+            if (wanted.isEmpty()) {
+                continue;
+            }
+            if (state.peers.isReady(peerIdOf(i), state.timerNow)) {
+                state.peers.send(peerIdOf(i), state.bootstrapServers.get(i),
+                        preVote.apply(wanted.get(Math.floorMod(misses[i], wanted.size()))), state.now);
+            }
+            next = Math.min(next, state.peers.readyAt(peerIdOf(i), state.timerNow));
+        }
+        return next;
+    }
+
+    /** The silent voters that may be at a server, and are not asked there already. */
+    private List<Voter> possibleAt(Endpoints server, List<Voter> silent) {
+        boolean isTaken = state.voters().voters().stream()
+                .anyMatch(
+                        voter -> voter.key().id() != state.localId() && !silent.contains(voter) && isAt(voter, server));
+        return isTaken ? List.of() : silent.stream().filter(voter -> !isAt(voter, server)).toList();
+    }
+
+    private boolean isAt(Voter voter, Endpoints server) {
+        return endpointsOf(voter).all().containsAll(server.all());
+    }
+
+    /** Takes the response of a bootstrap server to a pre-vote. */
+    void onResponse(int peerId, ReplicaKey asked, boolean isThatVoter) {
+        int index = peerIdOf(0) - peerId;
+        Voter voter = state.voters().voter(asked.id());
+        if (isThatVoter && voter != null) {
+            found.add(new Found(voter, state.bootstrapServers.get(index)));
+        } else {
+            misses[index]++;
+        }
+    }
+}
