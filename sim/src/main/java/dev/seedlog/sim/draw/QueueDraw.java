@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Draws share groups on the topics of a workload, with settings that let locks expire and logs be pruned in a run. */
-public final class QueueDraw {
+final class QueueDraw {
 
     private static final int QUEUES_PERCENT = 30;
     private static final int LEVEL_WITH_DEAD_LETTERS = 2;
@@ -23,8 +23,7 @@ public final class QueueDraw {
     private final RandomSource random;
     private final WorkloadPlan work;
 
-    /** Draws for the topics of a workload. */
-    public QueueDraw(RandomSource random, WorkloadPlan work) {
+    private QueueDraw(RandomSource random, WorkloadPlan work) {
         this.random = random;
         this.work = work;
     }
@@ -47,19 +46,12 @@ public final class QueueDraw {
     }
 
     /** The settings with which brokers accept those of the groups, and keep their state as safe as the topics. */
-    public static Map<String, String> requiredSettings(int replicas) {
+    private Map<String, String> nodeSettings(int replicas) {
         Map<String, String> node = new TreeMap<>(GroupProtocolDraw.timeouts("share", 6_000, 1_000));
         node.put("group.share.min.record.lock.duration.ms", "1000");
         node.put("group.share.initialize.retry.interval.ms", "5000");
         node.put("errors.deadletterqueue.auto.create.topics.enable", "true");
-        node.put("share.coordinator.state.topic.num.partitions", "1");
-        node.put("share.coordinator.state.topic.replication.factor", String.valueOf(replicas));
         node.put("share.coordinator.state.topic.min.isr", replicas > 2 ? "2" : "1");
-        return node;
-    }
-
-    private Map<String, String> nodeSettings(int replicas) {
-        Map<String, String> node = requiredSettings(replicas);
         node.put("group.share.assignment.interval.ms", pick("0", "1000"));
         node.put("share.coordinator.state.topic.num.partitions", pick("1", "2", "4"));
         node.put("share.coordinator.snapshot.update.records.per.snapshot", pick("0", "3", "20", "500"));
@@ -72,7 +64,7 @@ public final class QueueDraw {
     }
 
     /** Draws the administrator and the workers of one group. */
-    public WorkloadPlan group(String groupId, boolean mayHaveDeadLetters) {
+    private WorkloadPlan group(String groupId, boolean mayHaveDeadLetters) {
         List<String> topics = new ArrayList<>();
         work.topics().stream().filter(topic -> topics.isEmpty() || chance(60))
                 .forEach(topic -> topics.add(topic.name()));
