@@ -5,7 +5,6 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.cli.client.LoopEnd;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ClusterClient;
-import dev.seedlog.client.share.AcknowledgeType;
 import dev.seedlog.client.share.AcquiredRecord;
 import dev.seedlog.client.share.AssignedPartition;
 import dev.seedlog.client.share.ShareConsumer;
@@ -16,45 +15,37 @@ import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
-import dev.seedlog.histories.Extras;
-import dev.seedlog.histories.F;
 import dev.seedlog.histories.HistoryRecorder;
-import dev.seedlog.histories.Invocation;
-import dev.seedlog.histories.LaneGroup;
-import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.ShareValue;
 import dev.seedlog.real.RealNode;
 import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordReader;
+import dev.seedlog.sim.workload.history.RecordBytes;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.queue.ShareRecorder;
 import dev.seedlog.wire.ErrorCode;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 
 /**
- * Our share consumer of the topic "jobs" on real sockets. It records its requests in a history, whose keys are the
- * partition numbers. The history is its own lock.
+ * Our share consumer of the topic "jobs" on real sockets. The history of its requests is its own lock.
  */
 final class RecordedShareMember implements ShareListener, AutoCloseable {
 
+    static final ClientSettings CLIENT =
+            new ClientSettings("member", Nanos.ofSeconds(30), Nanos.ofMillis(20), Nanos.ofSeconds(1), Map.of());
+
     private final ShareSettings settings;
     private final HistoryRecorder history;
-    private final LaneGroup lanes;
+    private final ShareRecorder recording;
     private final Worker worker;
-    private final Map<AssignedPartition, Invocation> acknowledging = new HashMap<>();
-    private final List<ShareValue.Delivery> delivered = new ArrayList<>();
     private final CompletableFuture<ErrorCode> stopped = new CompletableFuture<>();
     private final RealNode node;
     private ShardEnv env;
     private ShareConsumer consumer;
-    private Invocation fetching;
 
     /** The application. */
     interface Worker {
@@ -62,18 +53,17 @@ final class RecordedShareMember implements ShareListener, AutoCloseable {
         void process(AcquiredRecord record, long value, ShardEnv env);
     }
 
-    RecordedShareMember(String server, ShareSettings settings, HistoryRecorder history, Worker worker) {
+    RecordedShareMember(String server, ShareSettings settings, Recorder recorder, Worker worker) {
         this.settings = settings;
-        this.history = history;
-        this.lanes = history.laneGroup();
+        this.history = recorder.history();
+        this.recording = new ShareRecorder(recorder, settings);
         this.worker = worker;
         node = RealNode.start(RealNodeOptions.named("member"), (shard, control) -> start(server, shard, control),
                 new LoopEnd(new CompletableFuture<>()));
     }
 
     private ShardProgram start(String server, ShardEnv shard, NodeControl control) {
-        ClusterClient cluster = new ClusterClient(shard, List.of(HostPort.parse(server)), new ClientSettings("member",
-                Nanos.ofSeconds(30), Nanos.ofMillis(20), Nanos.ofSeconds(1), Map.of()), channel -> {});
+        ClusterClient cluster = new ClusterClient(shard, List.of(HostPort.parse(server)), CLIENT, channel -> {});
         env = shard;
         consumer = new ShareConsumer(shard, cluster, settings, new RecordReader(new Codecs(CodecInstances.pureJava())),
                 this);
@@ -114,57 +104,28 @@ final class RecordedShareMember implements ShareListener, AutoCloseable {
 
     @Override
     public void onSent(ShareRequest request) {
-        Extras extras = Extras.of(Extras.BROKER, request.brokerId()).with(Extras.SESSION, request.session());
-        synchronized (history) {
-            request.acknowledgements().forEach((partition, ranges) -> acknowledging.put(partition,
-                    lanes.invoke(F.SHARE_ACK, new ShareValue.Acks(settings.groupId(), consumer.memberId(),
-                            partition.name().partition(), acks(ranges)), extras)));
-            fetching = request.fetched().isEmpty() ? null
-                    : lanes.invoke(F.SHARE_FETCH, new OpValue.Membership(settings.groupId(), consumer.memberId(), -1,
-                            request.fetched().stream().map(each -> (long) each.name().partition()).toList()),
-                            settings.isRecordLimit() ? extras.with(Extras.MAX_RECORDS, request.maxRecords()) : extras);
-        }
-    }
-
-    private static List<ShareValue.Ack> acks(List<ShareRequest.Range> ranges) {
-        return ranges.stream().filter(range -> range.type() != AcknowledgeType.GAP)
-                .flatMap(range -> LongStream.rangeClosed(range.firstOffset(), range.lastOffset())
-                        .mapToObj(
-                                offset -> new ShareValue.Ack(offset, ShareValue.AckType.valueOf(range.type().name()))))
-                .toList();
+        record(() -> recording.sent(consumer.memberId(), request));
     }
 
     @Override
     public void onAcknowledged(ShareRequest request, AssignedPartition partition, ErrorCode error) {
-        Invocation sent = acknowledging.remove(partition);
-        complete(sent, sent.invoked().value(), error);
+        record(() -> recording.acknowledged(request, partition, error));
     }
 
     @Override
     public void onRecord(AcquiredRecord acquired, RecordReader record) {
-        long value = Long.parseLong(new String(record.value().toByteArray(), StandardCharsets.UTF_8));
-        delivered.add(new ShareValue.Delivery(acquired.partition().name().partition(), acquired.offset(), value,
-                acquired.deliveryCount()));
-        worker.process(acquired, value, env);
+        record(() -> recording.received(acquired.partition(), acquired.deliveryCount(), record));
+        worker.process(acquired, RecordBytes.decode(record), env);
     }
 
     @Override
     public void onCompleted(ShareRequest request, ErrorCode error) {
-        if (fetching != null) {
-            complete(fetching, new ShareValue.Deliveries(settings.groupId(), consumer.memberId(), delivered), error);
-        }
-        delivered.clear();
+        record(() -> recording.completed(request, error));
     }
 
-    private void complete(Invocation invocation, OpValue result, ErrorCode error) {
+    private void record(Runnable entry) {
         synchronized (history) {
-            if (error == ErrorCode.NONE) {
-                invocation.ok(result);
-            } else if (ShareRequest.isRejection(error)) {
-                invocation.fail(Extras.of(Extras.ERROR, error.name()));
-            } else {
-                invocation.info(Extras.of(Extras.ERROR, error.name()));
-            }
+            entry.run();
         }
     }
 

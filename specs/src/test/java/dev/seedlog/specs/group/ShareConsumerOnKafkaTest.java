@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.Uuid;
 import dev.seedlog.client.share.AcknowledgeType;
 import dev.seedlog.client.share.AcquiredRecord;
 import dev.seedlog.client.share.ShareSettings;
@@ -22,6 +23,8 @@ import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.check.CheckResult;
 import dev.seedlog.histories.check.HistoryChecker;
+import dev.seedlog.sim.workload.history.Recorder;
+import dev.seedlog.sim.workload.plan.QueuePlan;
 import dev.seedlog.specs.interop.DataDirectory;
 import dev.seedlog.specs.interop.ForkedJvm;
 import dev.seedlog.wire.ErrorCode;
@@ -50,6 +53,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.LongDeserializer;
+import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -68,8 +73,9 @@ class ShareConsumerOnKafkaTest {
     private static final long SLOW = 3;
     private static final long LATE = 104;
 
-    private final List<Op> ops = new ArrayList<>();
-    private final HistoryRecorder history = new HistoryRecorder(ops::add, System::nanoTime, 100);
+    private final Recorder recorder = new Recorder(System::nanoTime, Extras.NONE);
+    private final List<Op> ops = recorder.ops();
+    private final HistoryRecorder history = recorder.history();
     private final LaneGroup lanes = history.laneGroup();
     private String server;
 
@@ -152,7 +158,7 @@ class ShareConsumerOnKafkaTest {
     private void drainWithKafkasConsumer() {
         long startNanos = System.nanoTime();
         try (var consumer = new KafkaShareConsumer<>(Map.of("bootstrap.servers", server, "group.id", GROUP,
-                "share.acknowledgement.mode", "explicit"), new StringDeserializer(), new StringDeserializer())) {
+                "share.acknowledgement.mode", "explicit"), new StringDeserializer(), new LongDeserializer())) {
             consumer.subscribe(List.of("jobs"));
             // Further polls acknowledge the markers after the last record.
             for (int accepted = 0, morePolls = 0; morePolls < 10; morePolls += accepted < 120 ? 0 : 1) {
@@ -160,10 +166,10 @@ class ShareConsumerOnKafkaTest {
                 assertTrue(ageMs < 90_000, "all records are delivered again");
                 Invocation poll = lanes.invoke(F.SHARE_FETCH, new OpValue.Membership(GROUP, "kafka", -1, null),
                         Extras.of(Extras.EARLY_MS, ageMs));
-                ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(200));
+                ConsumerRecords<String, Long> records = consumer.poll(Duration.ofMillis(200));
                 List<ShareValue.Delivery> deliveries = new ArrayList<>();
                 records.forEach(record -> deliveries.add(new ShareValue.Delivery(record.partition(), record.offset(),
-                        Long.parseLong(record.value()), record.deliveryCount().orElseThrow())));
+                        record.value(), record.deliveryCount().orElseThrow())));
                 poll.ok(new ShareValue.Deliveries(GROUP, "kafka", deliveries));
                 accepted += (int) deliveries.stream().filter(each -> each.count() > 1).count();
                 acknowledge(consumer, records);
@@ -171,11 +177,11 @@ class ShareConsumerOnKafkaTest {
         }
     }
 
-    private void acknowledge(KafkaShareConsumer<String, String> consumer, ConsumerRecords<String, String> records) {
+    private void acknowledge(KafkaShareConsumer<String, Long> consumer, ConsumerRecords<String, Long> records) {
         List<Invocation> sent = new ArrayList<>();
         for (TopicPartition partition : records.partitions()) {
             List<ShareValue.Ack> acks = new ArrayList<>();
-            for (ConsumerRecord<String, String> record : records.records(partition)) {
+            for (ConsumerRecord<String, Long> record : records.records(partition)) {
                 String type = record.deliveryCount().orElseThrow() == 1 ? "RELEASE" : "ACCEPT";
                 consumer.acknowledge(record, org.apache.kafka.clients.consumer.AcknowledgeType.valueOf(type));
                 acks.add(new ShareValue.Ack(record.offset(), ShareValue.AckType.valueOf(type)));
@@ -188,22 +194,26 @@ class ShareConsumerOnKafkaTest {
 
     private RecordedShareMember member(int maxRecords, boolean isRecordLimit, RecordedShareMember.Worker worker) {
         return new RecordedShareMember(server, new ShareSettings(GROUP, maxRecords, isRecordLimit, 200, 1 << 20),
-                history,
-                worker);
+                recorder, worker);
     }
 
     private void prepare(Admin admin) throws Exception {
-        admin.createTopics(List.of(new NewTopic("jobs", PARTITIONS, (short) 1))).all().get();
+        var id = admin.createTopics(List.of(new NewTopic("jobs", PARTITIONS, (short) 1))).topicId("jobs").get();
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, GROUP), List.of(
                 new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET),
                 new AlterConfigOp(new ConfigEntry("share.isolation.level", "read_committed"),
                         AlterConfigOp.OpType.SET))))
                 .all().get();
-        for (int key = 0; key < PARTITIONS; key++) {
-            history.nemesis(F.KEY_PROFILE,
-                    new KeyProfile(key, "", "jobs-" + key, 1, KeyProfile.Cleanup.NONE, false, true, true));
-            history.nemesis(F.SHARE_PROFILE,
-                    new ShareValue.Profile(GROUP, key, 0, LOCK_MS, DELIVERY_LIMIT, true, true));
+        recorder.cleanup("jobs", KeyProfile.Cleanup.NONE);
+        recorder.transactional("jobs");
+        recorder.shares().configure(new QueuePlan(RecordedShareMember.CLIENT, GROUP, Map.of(QueuePlan.OFFSET_RESET,
+                "earliest", QueuePlan.ISOLATION_LEVEL, "read_committed", QueuePlan.LOCK_DURATION_MS, "" + LOCK_MS,
+                QueuePlan.DELIVERY_LIMIT, "" + DELIVERY_LIMIT), 0));
+        // The test records the only reloads itself.
+        recorder.shares().watchReloads(partition -> false);
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            assertEquals(partition, recorder.shares().key(GROUP, new dev.seedlog.base.TopicPartition("jobs", partition),
+                    new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits())));
         }
     }
 
@@ -216,11 +226,11 @@ class ShareConsumerOnKafkaTest {
         }
         Invocation transaction = invoke(F.SEND, new OpValue.Mops(sends));
         try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", server, "transactional.id", "jobs",
-                "batch.size", 200, "compression.type", "gzip"), new StringSerializer(), new StringSerializer())) {
+                "batch.size", 200, "compression.type", "gzip"), new StringSerializer(), new LongSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
             for (int value = firstValue; value < firstValue + sends.size(); value++) {
-                responses.add(producer.send(new ProducerRecord<>("jobs", value % PARTITIONS, null, "" + value)));
+                responses.add(producer.send(new ProducerRecord<>("jobs", value % PARTITIONS, null, (long) value)));
             }
             for (int i = 0; i < sends.size(); i++) {
                 RecordMetadata placed = responses.get(i).get();
