@@ -1,6 +1,8 @@
 package dev.seedlog.env;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,18 @@ public interface Disk {
     /** Occupies a descriptor; null if the process has none left, or if this disk needs none. */
     default @Nullable SpareDescriptor tryHoldDescriptor() {
         return null;
+    }
+
+    /** The absolute path of the directory in which relative paths begin. */
+    default String workingDirectory() {
+        return "/";
+    }
+
+    /** A path from the root, without {@code .} and redundant slashes. Links and {@code ..} are not resolved. */
+    default String absolutePath(String path) {
+        String whole = path.startsWith("/") ? path : workingDirectory() + "/" + path;
+        return Arrays.stream(whole.split("/")).filter(name -> !name.isEmpty() && !name.equals("."))
+                .collect(Collectors.joining("/", "/", ""));
     }
 
     /** Opens a file. */

@@ -300,7 +300,7 @@ final class BrokerRole {
 
     private AdminService adminService(List<CoordinatorTopic> internalTopics) {
         ClusterIdentity cluster = new ClusterIdentity(node.directories().requireClusterId(), config.nodeId());
-        ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env.network(), quorum::image);
+        ListenerChangeGate gate = new ListenerChangeGate(channels.requests(), config, env, quorum::image);
         AdminApis apis = new AdminApis(ProcessRole.BROKER, config, cluster, quorum, gate,
                 new BrokerLoggers(node.logLevels(), config.nodeId()), data.turnBudget());
         return new AdminService(apis, config.config(), cluster, quorum, gate, env.timers(), internalTopics);

@@ -51,7 +51,7 @@ final class ControllerApis {
         ApiTable forwarded = new ApiTable(apis.dialect());
         forwarded.addAll(ofBrokers.definitions(), ofBrokers, stages);
         ApiTable here = new ApiTable();
-        admin.apply(new LoginChangeGate(controller, null)).register(here);
+        admin.apply(new OtherBrokerChangeGate(controller, quorum::image, null)).register(here);
         QuorumApis internal = new QuorumApis(here);
         internal.registerReplication(new QuorumHandlers(quorum.driver(), probes));
         internal.registerNodes(controller, watches::heard);

@@ -2,7 +2,6 @@ package dev.seedlog.node;
 
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
-import dev.seedlog.base.config.CordonedLogDirs;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.BrokerConnections;
@@ -163,8 +162,7 @@ final class DataPlane {
         throttles.configure(config);
         tiers.configure(config);
         moves.configure(config, owners.count());
-        LogDirectories directories = replicas.directories();
-        directories.cordon(CordonedLogDirs.of(config, directories.all().stream().map(LogStore::path).toList()));
+        replicas.directories().configure(config);
     }
 
     /** Sends requests from this shard to the active controller. */

@@ -13,8 +13,8 @@ import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.controller.call.ControllerCall;
 import dev.seedlog.controller.config.ConfigOperation;
-import dev.seedlog.env.Network;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.env.ShardEnv;
 import dev.seedlog.forwarding.ControllerGateway;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.machine.Reply;
@@ -45,16 +45,16 @@ final class ListenerChangeGate implements ControllerGateway {
 
     private final ControllerGateway controller;
     private final NodeConfig node;
-    private final Network network;
+    private final ShardEnv env;
     private final MetadataView metadata;
     private final ConfigResource thisBroker;
 
-    ListenerChangeGate(ControllerGateway controller, NodeConfig node, Network network, MetadataView metadata) {
+    ListenerChangeGate(ControllerGateway controller, NodeConfig node, ShardEnv env, MetadataView metadata) {
         this.node = node;
-        this.network = network;
+        this.env = env;
         this.metadata = metadata;
         this.thisBroker = ConfigResource.broker(node.nodeId());
-        this.controller = new LoginChangeGate(controller, thisBroker);
+        this.controller = new OtherBrokerChangeGate(controller, metadata, thisBroker);
     }
 
     @Override
@@ -165,11 +165,12 @@ final class ListenerChangeGate implements ControllerGateway {
         Config next = effective.of(configs.of(ConfigResource.ALL_BROKERS), after);
         requireNoNewProblem(now, next, ConfigLimits::check);
         requireNoNewProblem(now, next, this::checkLogins);
-        requireNoNewProblem(now, next, config -> CordonedLogDirs.check(config, node.logDirs()));
+        requireNoNewProblem(now, next,
+                config -> CordonedLogDirs.check(config, node.logDirs(), env.disk()::absolutePath));
         for (String listener : node.tlsListeners()) {
             TlsConfig changed = node.tls(next, listener);
             if (!changed.equals(node.tls(now, listener))) {
-                network.checkTls(listener, changed);
+                env.network().checkTls(listener, changed);
             }
         }
     }

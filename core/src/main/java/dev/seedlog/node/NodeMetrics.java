@@ -70,7 +70,7 @@ final class NodeMetrics {
     }
 
     private static MetricName ofDirectory(String name, LogStore directory) {
-        return MetricName.of(LOG_DOMAIN, LOG_MANAGER, name, DIRECTORY, directory.path());
+        return MetricName.of(LOG_DOMAIN, LOG_MANAGER, name, DIRECTORY, directory.absolutePath());
     }
 
     /** Kafka's numbers: starting, in recovery, running, shutting down. */

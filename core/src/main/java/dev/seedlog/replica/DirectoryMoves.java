@@ -89,7 +89,7 @@ public final class DirectoryMoves {
      * current directory cancels the current move.
      *
      * @param replica null if this broker has none of the partition
-     * @param path the directory, as in {@code log.dirs}
+     * @param path one of {@code log.dirs}, as an absolute or relative path
      * @return NONE if the replica is in that directory or is being moved there
      */
     public ErrorCode move(TopicPartition partition, @Nullable Replica replica, String path) {

@@ -1,6 +1,8 @@
 package dev.seedlog.replica;
 
 import dev.seedlog.base.Uuid;
+import dev.seedlog.base.config.Config;
+import dev.seedlog.base.config.CordonedLogDirs;
 import dev.seedlog.env.Probes;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
@@ -56,9 +58,13 @@ public final class LogDirectories {
         return ids;
     }
 
-    /** Sets the paths of the directories that get no new replicas (KIP-1066). */
-    public void cordon(List<String> paths) {
-        cordoned = List.copyOf(paths);
+    /** Reads which directories get no new replicas (KIP-1066). */
+    public void configure(Config config) {
+        cordoned = CordonedLogDirs.of(config, all.stream().map(LogStore::path).toList(), this::absolutePath);
+    }
+
+    private String absolutePath(String path) {
+        return all.get(0).disk().absolutePath(path);
     }
 
     /** Whether a directory gets no new replicas. */
@@ -72,10 +78,10 @@ public final class LogDirectories {
                 .map(LogStore::requireDirectoryId).toList();
     }
 
-    /** The directory at a path; null if {@code log.dirs} has none. */
+    /** The directory at an absolute or relative path; null if {@code log.dirs} has none. */
     @Nullable LogStore at(String path) {
         for (LogStore directory : all) {
-            if (directory.path().equals(path)) {
+            if (directory.absolutePath().equals(absolutePath(path))) {
                 return directory;
             }
         }

@@ -1,8 +1,15 @@
 package dev.seedlog.base.config;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
-/** Reads {@code cordoned.log.dirs}: the log directories that get no new replicas (KIP-1066). */
+/**
+ * Reads {@code cordoned.log.dirs}: the log directories that get no new replicas (KIP-1066).
+ *
+ * <p>DescribeLogDirs reports absolute paths, while {@code log.dirs} may have relative ones. An operator may write
+ * either, so the check and the effect both compare resolved paths (KAFKA-20901).
+ */
 public final class CordonedLogDirs {
 
     private static final String ALL = "*";
@@ -11,9 +18,11 @@ public final class CordonedLogDirs {
     }
 
     /** The cordoned ones among {@code logDirs}. A dynamic value may name directories that were removed since. */
-    public static List<String> of(Config config, List<String> logDirs) {
+    public static List<String> of(Config config, List<String> logDirs, UnaryOperator<String> resolve) {
         List<String> named = config.getList(BrokerConfigKeys.CORDONED_LOG_DIRS);
-        return named.contains(ALL) ? logDirs : logDirs.stream().filter(named::contains).toList();
+        List<String> resolved = named.stream().map(resolve).toList();
+        return named.contains(ALL) ? logDirs
+                : logDirs.stream().filter(path -> resolved.contains(resolve.apply(path))).toList();
     }
 
     /**
@@ -21,11 +30,22 @@ public final class CordonedLogDirs {
      *
      * @throws ConfigException unless it is {@code *} or names only directories of {@code logDirs}
      */
-    public static void check(Config config, List<String> logDirs) {
+    public static void check(Config config, List<String> logDirs, UnaryOperator<String> resolve) {
         List<String> named = config.getList(BrokerConfigKeys.CORDONED_LOG_DIRS);
-        if (!named.equals(List.of(ALL)) && !logDirs.containsAll(named)) {
+        List<String> known = logDirs.stream().map(resolve).toList();
+        if (!named.equals(List.of(ALL)) && !named.stream().map(resolve).allMatch(known::contains)) {
             throw config.invalid(BrokerConfigKeys.CORDONED_LOG_DIRS, "it must be " + ALL
                     + ", or some of the log directories " + String.join(", ", logDirs));
         }
+    }
+
+    /** Whether a value has a path that the current one lacks. Only the broker itself can check such a path. */
+    public static boolean addsPath(String current, String value) {
+        List<String> known = items(current);
+        return items(value).stream().anyMatch(path -> !path.equals(ALL) && !known.contains(path));
+    }
+
+    private static List<String> items(String value) {
+        return Arrays.stream(value.split(",")).map(String::strip).filter(path -> !path.isEmpty()).toList();
     }
 }

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +84,7 @@ public final class NodeConfig {
         NodeConfig node = new NodeConfig(config, JaasFile.NONE);
         checks.accept(node::checkListeners);
         checks.accept(node::checkQuorum);
-        checks.accept(() -> CordonedLogDirs.check(config, node.logDirs));
+        checks.accept(() -> CordonedLogDirs.check(config, node.logDirs, UnaryOperator.identity()));
         checks.accept(() -> ConfigLimits.check(config));
         checks.accept(node::checkAuthorizer);
         config.entries().forEach(entry -> checks.accept(() -> node.requireEffect(entry)));

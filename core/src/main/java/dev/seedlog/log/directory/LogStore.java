@@ -25,6 +25,11 @@ public interface LogStore extends CleanerCheckpoints {
 
     String path();
 
+    /** The path that responses and metrics show, as in Kafka. */
+    default String absolutePath() {
+        return disk().absolutePath(path());
+    }
+
     /** The directory's own id, once it is open. */
     @Nullable Uuid directoryId();
 

@@ -128,6 +128,11 @@ public final class ReclaimingDisk implements Disk {
     }
 
     @Override
+    public String workingDirectory() {
+        return disk.workingDirectory();
+    }
+
+    @Override
     public long usableBytes(String directory) {
         return disk.usableBytes(directory);
     }

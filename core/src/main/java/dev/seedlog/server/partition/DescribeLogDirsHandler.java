@@ -73,7 +73,7 @@ public final class DescribeLogDirsHandler {
 
     private DescribeLogDirsResponse.DescribeLogDirsResult describe(LogStore directory,
             DescribeLogDirsRequest request) {
-        var result = DescribeLogDirsResponse.DescribeLogDirsResult.builder().logDir(directory.path())
+        var result = DescribeLogDirsResponse.DescribeLogDirsResult.builder().logDir(directory.absolutePath())
                 .totalBytes(UNKNOWN).usableBytes(UNKNOWN);
         if (!directory.health().isOnline()) {
             return result.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).build();

@@ -166,6 +166,11 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public String workingDirectory() {
+        return Path.of("").toAbsolutePath().toString();
+    }
+
+    @Override
     public long usableBytes(String directory) {
         return space(directory, File::getUsableSpace);
     }

@@ -1,14 +1,17 @@
 package dev.seedlog.sim.workload.operator;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ClusterView;
+import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ConfigCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.workload.client.ActingShard;
 import dev.seedlog.sim.workload.client.Expected;
 import dev.seedlog.sim.workload.client.Workload;
@@ -82,10 +85,16 @@ public final class DirectoryMover implements NodeProgram {
         /** Cordons a directory; the first one uncordons all instead, so that the broker can always get replicas. */
         private void cordon(int brokerId, String directory) {
             String value = directory.equals(first) ? "" : directory;
-            // An old metadata version rejects the setting.
-            admin().call(ConfigCalls.alterBroker(brokerId, Map.of("cordoned.log.dirs", value)),
+            HostPort address = cluster().view().broker(brokerId);
+            if (address == null) {
+                return;
+            }
+            // Only the broker itself accepts a path, and it may be down. An old metadata version rejects the setting.
+            admin().call(ConfigCalls.alter(ConfigResource.broker(brokerId), Map.of("cordoned.log.dirs", value),
+                    new AdminCall.BrokerAt(address)),
                     new Expected<>(workload().recorder(), "cordoning '" + value + "' of broker " + brokerId,
-                            EnumSet.of(ErrorCode.INVALID_CONFIG), done -> {}, (error, certain) -> {}));
+                            EnumSet.of(ErrorCode.INVALID_CONFIG, ErrorCode.BROKER_NOT_AVAILABLE),
+                            done -> {}, (error, certain) -> {}));
         }
 
         @Override

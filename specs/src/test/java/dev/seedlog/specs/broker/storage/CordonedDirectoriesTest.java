@@ -3,6 +3,7 @@ package dev.seedlog.specs.broker.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.client.admin.AdminCall;
@@ -74,21 +75,48 @@ class CordonedDirectoriesTest extends SingleNodeTest {
     }
 
     @Test
+    void aRelativeDirectoryIsReportedAsAbsoluteAndFoundByEitherPath() {
+        restartWith("log.dirs", FIRST + ",data/third");
+        createTopic("orders", 1);
+
+        assertEquals(List.of(FIRST, "/data/third"), describe(5).stream().map(DescribeLogDirsResult::logDir).toList());
+        for (String path : List.of("/data/third", "data/third", "./data//third/")) {
+            assertEquals(ErrorCode.NONE, cordon(path));
+            assertEquals(1, node.metrics().get(METRIC + "LogDirectoryCordoned,logDirectory=/data/third"));
+            assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, moveTo(path));
+            assertEquals(ErrorCode.NONE, cordon(""));
+            assertEquals(ErrorCode.NONE, moveTo(path));
+        }
+    }
+
+    @Test
+    void otherNodesCannotCheckAPathAndOnlyRemoveOne() {
+        assertEquals(ErrorCode.INVALID_CONFIG, cordon(cluster, node.controllerAddress(), node, "second"));
+        assertEquals(ErrorCode.NONE, cordon(FIRST + "," + SECOND));
+
+        assertEquals(ErrorCode.NONE, cordon(cluster, node.controllerAddress(), node, SECOND));
+        assertEquals(ErrorCode.NONE, cordon(cluster, node.controllerAddress(), node, "*"));
+        try (SimulatedCluster two = ClusterDriver.simulated(2).brokers(2).start()) {
+            assertEquals(ErrorCode.INVALID_REQUEST, cordon(two, two.node(1).address(), two.node(2), "/absent"));
+        }
+    }
+
+    @Test
     void anEarlierMetadataVersionRejectsTheSetting() {
         try (SimulatedCluster old = ClusterDriver.simulated(2).brokers(2).metadataVersion("4.2").start()) {
-            assertEquals(ErrorCode.INVALID_CONFIG, cordon(old.node(2), "*"));
+            assertEquals(ErrorCode.INVALID_CONFIG, cordon(old, old.node(2).address(), old.node(2), "*"));
         }
     }
 
     private ErrorCode cordon(String directories) {
-        ErrorCode error = cordon(node, directories);
+        ErrorCode error = cordon(cluster, node.address(), node, directories);
         cluster.runFor(Duration.ofMillis(100));
         return error;
     }
 
-    private static ErrorCode cordon(SimulatedNode broker, String directories) {
+    private static ErrorCode cordon(SimulatedCluster in, HostPort at, SimulatedNode broker, String directories) {
         AdminCall<Void> call = ConfigCalls.alterBroker(broker.id(), Map.of(KEY, directories));
-        return ErrorCode.forCode(broker.call(Api.INCREMENTAL_ALTER_CONFIGS, 1, call.request((short) 1),
+        return ErrorCode.forCode(in.call(at, Api.INCREMENTAL_ALTER_CONFIGS, 1, call.request((short) 1),
                 IncrementalAlterConfigsResponse::read).responses().get(0).errorCode());
     }
 
