@@ -160,16 +160,16 @@ public final class ClusterClient {
     }
 
     /**
-     * The channel to a coordinator. If it is not ready, returns null and connects. It is separate from the channel that
-     * fetches from the same broker: responses come in order, so a waiting fetch would delay heartbeats.
+     * The channel to a coordinator, ready or not. It is separate from the channel that fetches
+     * from the same broker: responses come in order, so a waiting fetch would delay heartbeats.
      */
-    public @Nullable ClientChannel coordinatorChannel(HostPort address) {
+    public ClientChannel coordinatorChannel(HostPort address) {
         ClientChannel channel = coordinators.get(address);
         if (channel == null) {
             channel = new ClientChannel(env, buffers, address, settings, new Watch());
             coordinators.put(address, channel);
         }
-        return channel.ready() ? channel : null;
+        return channel;
     }
 
     /**

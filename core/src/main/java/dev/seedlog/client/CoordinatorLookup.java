@@ -75,7 +75,13 @@ public final class CoordinatorLookup {
             ask();
             return null;
         }
-        return cluster.coordinatorChannel(address);
+        ClientChannel channel = cluster.coordinatorChannel(address);
+        if (channel.isDisconnected()) {
+            // The broker may never return, and without a connection no error can name its successor.
+            invalidate();
+            retry.startIn(retryBackoffNanos);
+        }
+        return channel.ready() ? channel : null;
     }
 
     /** Forgets the coordinator after an error or a disconnect, and searches again. */

@@ -28,6 +28,8 @@ final class PlanQueue {
     private static final long SLICE_WORK = 100_000;
     private static final long SLICE_PAUSE_NANOS = Nanos.ofMillis(1);
     private static final long SIZES_POLL_NANOS = Nanos.ofMillis(50);
+    /** A client must not time out because a broker has just died. */
+    private static final long MAX_SIZES_WAIT_NANOS = Nanos.ofSeconds(5);
 
     private final ControllerState controller;
     private final Consumer<Schedule> onSchedule;
@@ -79,7 +81,7 @@ final class PlanQueue {
         decision.change(() -> {
             nextNanos = jobs.isEmpty() ? at.nowNanos() : nextNanos;
             jobs.add(new Job(request, at.request(), controller.sessions().storage().requestSizes(),
-                    at.nowNanos() + controller.settings().sessionTimeoutNanos() / 2));
+                    at.nowNanos() + Math.min(MAX_SIZES_WAIT_NANOS, controller.settings().sessionTimeoutNanos() / 2)));
         });
     }
 

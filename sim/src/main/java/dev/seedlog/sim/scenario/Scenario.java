@@ -46,6 +46,7 @@ public final class Scenario implements AutoCloseable {
     private final ScenarioAdmin admin;
     private final ScenarioVoters voters;
     private final ScenarioOperator operator;
+    private final ScenarioBalancer balancer;
 
     private Scenario(SimulatedCluster cluster) {
         this.story = new Story(cluster);
@@ -54,6 +55,7 @@ public final class Scenario implements AutoCloseable {
         this.admin = new ScenarioAdmin(story, null);
         this.voters = new ScenarioVoters(story, admin);
         this.operator = new ScenarioOperator(story, admin);
+        this.balancer = new ScenarioBalancer(story, admin);
         cluster.oracle().judgeClients(clients, SETTLE_NANOS);
     }
 
@@ -161,6 +163,11 @@ public final class Scenario implements AutoCloseable {
     /** Reassigns partitions. */
     public ScenarioOperator operator() {
         return operator;
+    }
+
+    /** Balances the cluster, and removes brokers. */
+    public ScenarioBalancer balancer() {
+        return balancer;
     }
 
     /** The voters of the metadata quorum. */

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.scenario;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.sim.driver.SimulatedNode;
@@ -28,6 +30,7 @@ final class ScenarioAdmin {
     static final class Outcome<T> implements AdminListener<T> {
         private boolean over;
         private ErrorCode error = ErrorCode.NONE;
+        private String message = "";
         private @Nullable T result;
 
         @Override
@@ -37,9 +40,14 @@ final class ScenarioAdmin {
         }
 
         @Override
-        public void onFailed(ErrorCode why, @Nullable String message, boolean certain) {
+        public void onFailed(ErrorCode why, @Nullable String text, boolean certain) {
             over = true;
             error = why;
+            message = requireNonNullElse(text, why.name());
+        }
+
+        String message() {
+            return message;
         }
 
         ErrorCode error() {
@@ -69,7 +77,7 @@ final class ScenarioAdmin {
     void have(String what, AdminCall<?> call) {
         Outcome<?> outcome = call(call);
         if (outcome.error() != ErrorCode.NONE) {
-            throw story.cluster().failure(what, outcome.error().name());
+            throw story.cluster().failure(what, outcome.error().name() + " " + outcome.message());
         }
         story.cluster().note(what);
     }

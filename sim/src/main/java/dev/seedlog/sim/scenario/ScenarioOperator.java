@@ -3,11 +3,14 @@ package dev.seedlog.sim.scenario;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.client.admin.RecordCalls;
+import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.OpValue;
+import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.workload.history.Recorder;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reassigns partitions and throttles replication. */
+/** Reassigns partitions, throttles replication, and changes topics and settings. */
 public final class ScenarioOperator {
 
     private final Story story;
@@ -53,6 +56,37 @@ public final class ScenarioOperator {
         Invocation open = recorder.deletesRecords(key, offset);
         admin.have(partition + " begins at " + offset, RecordCalls.deleteBefore(Story.partition(partition), offset));
         open.ok(new OpValue.Bounds(key, offset, -1));
+        return this;
+    }
+
+    /** Commits an offset for a group without members. */
+    public ScenarioOperator commit(String group, String partition, long offset) {
+        admin.have(group + " has the offset " + offset,
+                GroupCalls.commitOffset(group, Story.partition(partition), offset));
+        return this;
+    }
+
+    /** Deletes a topic that no client of the scenario uses. */
+    public ScenarioOperator deleteTopic(String topic) {
+        admin.have(topic + " is deleted", TopicCalls.delete(topic));
+        return this;
+    }
+
+    /** Changes a dynamic setting of all brokers. */
+    public ScenarioOperator configure(String key, String value) {
+        admin.have(key + " is " + value, ConfigCalls.alter(ConfigResource.ALL_BROKERS, Map.of(key, value), SimpleCall.ANY));
+        return this;
+    }
+
+    /** Changes a dynamic setting of one broker. */
+    public ScenarioOperator configureBroker(SimulatedNode node, String key, String value) {
+        admin.have(node + " has " + key + "=" + value, ConfigCalls.alterBroker(node.id(), Map.of(key, value)));
+        return this;
+    }
+
+    /** Changes a setting of a topic. */
+    public ScenarioOperator configureTopic(String topic, String key, String value) {
+        admin.have(topic + " has " + key + "=" + value, ConfigCalls.alterTopic(topic, Map.of(key, value)));
         return this;
     }
 

@@ -1,0 +1,106 @@
+package dev.seedlog.sim.scenario;
+
+import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.BalancerCalls;
+import dev.seedlog.metadata.BalancerImage;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.BalancerAction;
+import dev.seedlog.wire.extension.BalancerPlanField;
+import dev.seedlog.wire.extension.BalancerRequestField;
+import dev.seedlog.wire.extension.BalancerState;
+import dev.seedlog.wire.extension.BalancerStatusField;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Sends requests to the balancer, and watches its status. */
+public final class ScenarioBalancer {
+    private final Story story;
+    private final ScenarioAdmin admin;
+
+    ScenarioBalancer(Story story, ScenarioAdmin admin) {
+        this.story = story;
+        this.admin = admin;
+    }
+
+    /** Requests a balance, without waiting for the moves. */
+    public ScenarioBalancer balance() {
+        return execute(BalancerCalls.of(BalancerAction.BALANCE));
+    }
+
+    /** Requests the removal of a broker, without waiting for the moves. */
+    public ScenarioBalancer decommission(SimulatedNode node) {
+        return execute(BalancerAction.DECOMMISSION, node);
+    }
+
+    /** Sends a request about a broker that must be accepted. */
+    public ScenarioBalancer execute(BalancerAction action, SimulatedNode node) {
+        return execute(BalancerCalls.ofBroker(action, node.id(), false));
+    }
+
+    /** Sends a request that must be accepted. */
+    public ScenarioBalancer execute(BalancerRequestField request) {
+        admin.have("the balancer accepts " + request.action(), BalancerCalls.execute(request));
+        return this;
+    }
+
+    /** Returns the plan of a request that must be accepted, and changes nothing. */
+    public BalancerPlanField plan(BalancerRequestField request) {
+        return result(BalancerCalls.plan(request));
+    }
+
+    /** Sends a request that must be rejected, and returns the reason. */
+    public String rejection(BalancerRequestField request) {
+        ScenarioAdmin.Outcome<BalancerPlanField> outcome = admin.call(BalancerCalls.execute(request));
+        if (outcome.error() == ErrorCode.NONE) {
+            throw story.cluster().failure("the balancer rejects " + request, "it has accepted it");
+        }
+        return outcome.message();
+    }
+
+    public BalancerStatusField status() {
+        return result(BalancerCalls.status());
+    }
+
+    /** Expects that a move runs, and returns the first one. */
+    public BalancerStatusField.MoveEntry expectMove() {
+        return expect("a move runs", status -> !status.moves().isEmpty()).moves().get(0);
+    }
+
+    /** Expects a stall whose subject and reason contain a text. */
+    public ScenarioBalancer expectStall(String text) {
+        expect("a stall has '" + text + "'", status -> status.stalls().stream()
+                .anyMatch(stall -> (stall.subject() + " " + stall.reason()).contains(text)));
+        return this;
+    }
+
+    /** Expects that the balancer reaches all goals, and keeps no move or throttle. */
+    public ScenarioBalancer expectRest() {
+        expect("the balancer is at rest", status -> status.state().equals(BalancerState.IDLE.name())
+                && BalancerImage.of(story.cluster().metadata()).throttles().isEmpty());
+        return this;
+    }
+
+    private BalancerStatusField expect(String expected, Predicate<BalancerStatusField> condition) {
+        List<BalancerStatusField> last = new ArrayList<>(List.of(status()));
+        story.cluster().awaitUntil(expected, () -> {
+            if (!condition.test(last.get(0))) {
+                story.cluster().runFor(Duration.ofMillis(100));
+                last.set(0, status());
+            }
+            return condition.test(last.get(0));
+        }, () -> last.get(0).toString());
+        return last.get(0);
+    }
+
+    private <T> T result(AdminCall<T> call) {
+        ScenarioAdmin.Outcome<T> outcome = admin.call(call);
+        T result = outcome.result();
+        if (result == null) {
+            throw story.cluster().failure("the balancer responds", outcome.error() + ": " + outcome.message());
+        }
+        return result;
+    }
+}
