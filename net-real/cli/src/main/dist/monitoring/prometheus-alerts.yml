@@ -125,6 +125,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has had more batches to decompress than it can for five minutes"
           description: "Look for batches with extreme compression ratios, and for topics that recompress them."
+      - alert: SeedlogBalancerStalls
+        expr: kafka_controller_balancer_stalls > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The balancer has been waiting for half an hour"
+          description: "seedlog balance status names the partitions and the reasons."
       - alert: SeedlogObjectStoreUnusable
         expr: kafka_server_tieredstorage_storecheckfailing > 0
         for: 5m

@@ -74,7 +74,8 @@ public final class ScenarioOperator {
 
     /** Changes a dynamic setting of all brokers. */
     public ScenarioOperator configure(String key, String value) {
-        admin.have(key + " is " + value, ConfigCalls.alter(ConfigResource.ALL_BROKERS, Map.of(key, value), SimpleCall.ANY));
+        admin.have(key + " is " + value,
+                ConfigCalls.alter(ConfigResource.ALL_BROKERS, Map.of(key, value), SimpleCall.ANY));
         return this;
     }
 

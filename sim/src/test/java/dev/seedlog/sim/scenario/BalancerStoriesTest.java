@@ -10,18 +10,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.AdminClient;
+import dev.seedlog.client.admin.AdminListener;
 import dev.seedlog.client.admin.BalancerCalls;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.sim.client.TestClients;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
+import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.extension.BalancerAction;
 import dev.seedlog.wire.extension.BalancerPlanField;
 import dev.seedlog.wire.extension.BalancerRequestField;
 import dev.seedlog.wire.frame.Dialect;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
@@ -199,7 +204,8 @@ class BalancerStoriesTest {
         try (var t = withEmptyBroker(brokers(5, 3).config(THROTTLE, SLOW), 6, 1)) {
             t.balancer().balance().expectMove();
 
-            t.balancer().decommission(t.node(4)).decommission(t.node(2)).execute(BalancerCalls.of(BalancerAction.CANCEL));
+            t.balancer().decommission(t.node(4)).decommission(t.node(2))
+                    .execute(BalancerCalls.of(BalancerAction.CANCEL));
             t.topic("new", partitions(4), replicas(1)).runFor(5_000);
 
             assertTrue(topic(t, "new").partitions().values().stream().allMatch(each -> each.replicas().contains(3)));
@@ -338,7 +344,8 @@ class BalancerStoriesTest {
 
     @Test
     void theReplicationFactorAndOnePartitionChange() {
-        try (var t = fill(Scenario.on(brokers(13, 3)).topic("orders", partitions(3), replicas(1), minIsr(2)), "orders")) {
+        try (var t =
+                fill(Scenario.on(brokers(13, 3)).topic("orders", partitions(3), replicas(1), minIsr(2)), "orders")) {
             t.balancer().execute(BalancerCalls.ofReplicationFactor("orders", 3)).expectRest();
             assertEquals(List.of(3L, 3L, 3L), replicaCounts(t));
 
@@ -441,6 +448,33 @@ class BalancerStoriesTest {
             t.cluster().brokers().forEach(node -> node.disk().fillUpTo(1_400L << 20));
             t.runFor(4_000);
             assertTrue(balancer.rejection(removal(first)).contains("no suitable broker has room"));
+        }
+    }
+
+    @Test
+    void aFloodOfPlansIsLimited() {
+        try (var t = Scenario.on(simulated(19).brokers(1))) {
+            List<String> outcomes = new ArrayList<>();
+            for (int client = 0; client < 20; client++) {
+                TestClients.start(t.cluster(), "operator-" + client,
+                        (env, cluster) -> new AdminClient(env, cluster, Nanos.ofSeconds(30))
+                                .call(BalancerCalls.plan(BalancerCalls.of(BalancerAction.BALANCE)),
+                                        new AdminListener<>() {
+                                            @Override
+                                            public void onDone(BalancerPlanField plan) {
+                                                outcomes.add("planned");
+                                            }
+
+                                            @Override
+                                            public void onFailed(ErrorCode error, String message, boolean certain) {
+                                                outcomes.add(message);
+                                            }
+                                        }));
+            }
+            t.cluster().awaitUntil(() -> outcomes.size() == 20);
+
+            assertEquals(16, Collections.frequency(outcomes, "planned"), outcomes.toString());
+            assertEquals("The controller has 16 plans to make already; try again later.", outcomes.get(0));
         }
     }
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     "The user must be allowed to describe the cluster, and the node's topics with their configurations."},
         footer = {"", "Exit status: 0 the node can stop, 1 it must wait, 2 usage or configuration, 3 no response from"
                 + " the cluster, 5 rejected or failed, 130 interrupted."})
-@Examples({"seedlog broker can-stop 2", "seedlog broker can-stop 2 --wait && systemctl restart seedlog"})
+@Examples({"seedlog broker can-stop 2", "seedlog broker can-stop 2 --wait"})
 final class BrokerCanStop extends ClientCommand {
 
     private static final long INTERVAL_MS = 1_000;

@@ -8,12 +8,15 @@ import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.tier.StoreViews;
 import dev.seedlog.client.admin.AdminCall;
+import dev.seedlog.client.admin.BalancerCalls;
 import dev.seedlog.client.admin.ClusterCalls;
 import dev.seedlog.client.admin.ClusterCalls.BrokerDetails;
 import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.client.admin.QuorumCalls;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.BalancerState;
+import dev.seedlog.wire.extension.BalancerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -95,13 +99,32 @@ public final class ClusterStatus {
         addShortages(details);
         addStore(details);
         List<UnhealthyPartition> unhealthy = UnhealthyPartition.findAll(session, metadata);
-        // This request is last: without an active controller, it blocks its connection.
-        Object leader = addQuorum(describeQuorum());
-        addUnhealthy(unhealthy, listsAll);
+        // The requests to the controller are last: without an active one, they block their connection.
+        Pending<QuorumCalls.Quorum> quorum = describeQuorum();
+        Object leader = addQuorum(quorum);
+        boolean hasController = quorum.error() == ErrorCode.NONE;
+        addUnhealthy(hasController ? UnhealthyPartition.withoutMoves(session, unhealthy, maxWait) : unhealthy,
+                listsAll);
         report.field("HEALTH", isHealthy() ? "healthy" : "unhealthy")
                 .field("PROBLEMS", new Cell(isHealthy() ? "none" : String.join("; ", problems), problems))
                 .field("CLUSTER", metadata.clusterId()).field("ACTIVE CONTROLLER", leader)
                 .field("TOPICS", metadata.topics().size()).field("PARTITIONS", partitions.size());
+        if (hasController) {
+            addBalancer();
+        }
+    }
+
+    /** Shows what an operator may have forgotten. None of it makes the cluster unhealthy. */
+    private void addBalancer() {
+        Pending<BalancerStatusField> status =
+                session.start("read the balancer's status", BalancerCalls.status(), maxWait);
+        if (status.error() == ErrorCode.NONE && !status.get().state().equals(BalancerState.IDLE.name())) {
+            String state = status.get().state().toLowerCase(Locale.ROOT);
+            report.field("BALANCER", new Cell(state + "; see 'seedlog balance status'", state));
+        }
+        if (status.error() == ErrorCode.NONE && !status.get().inMaintenance().isEmpty()) {
+            report.field("IN MAINTENANCE", status.get().inMaintenance());
+        }
     }
 
     /** A broker's own response counts more than its registration, which an earlier release shares with Kafka. */

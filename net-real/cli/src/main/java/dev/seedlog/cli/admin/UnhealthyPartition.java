@@ -2,17 +2,23 @@ package dev.seedlog.cli.admin;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.Pending;
 import dev.seedlog.client.admin.ConfigCalls;
+import dev.seedlog.client.admin.MetadataCalls;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.MetadataResponse;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponsePartition;
 import dev.seedlog.wire.message.MetadataResponse.MetadataResponseTopic;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 
 /** A partition without a leader, or with replicas that are out of sync. */
 record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem problem) {
@@ -63,6 +69,34 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
                 .thenComparing(each -> each.topic().startsWith("__")).thenComparing(UnhealthyPartition::topic)
                 .thenComparingInt(each -> each.state().partitionIndex()));
         return found;
+    }
+
+    /**
+     * Leaves out the partitions that lack only the new replicas of a reassignment, as Kafka's metric does. One may have
+     * ended since it was found, so the partitions are described again.
+     */
+    static List<UnhealthyPartition> withoutMoves(ClientSession session, List<UnhealthyPartition> found,
+            Duration maxWait) {
+        if (found.stream().noneMatch(each -> each.problem() == Problem.UNDER_REPLICATED)) {
+            return found;
+        }
+        var moves = session.start("list the reassignments", PlacementCalls.reassignments(), maxWait);
+        if (moves.error() != ErrorCode.NONE) {
+            return found;
+        }
+        Set<TopicPartition> lagging = new TreeSet<>();
+        for (MetadataResponseTopic topic : session.call("describe the topics", MetadataCalls.describe(null)).topics()) {
+            for (MetadataResponsePartition state : topic.partitions()) {
+                TopicPartition name = new TopicPartition(requireNonNull(topic.name()), state.partitionIndex());
+                PlacementCalls.Moving move = moves.get().get(name);
+                if (state.replicaNodes().stream().anyMatch(
+                        id -> !state.isrNodes().contains(id) && (move == null || !move.adding().contains(id)))) {
+                    lagging.add(name);
+                }
+            }
+        }
+        return found.stream().filter(each -> each.problem() != Problem.UNDER_REPLICATED
+                || lagging.contains(new TopicPartition(each.topic(), each.state().partitionIndex()))).toList();
     }
 
     private static boolean isUnhealthy(MetadataResponsePartition state) {

@@ -18,7 +18,7 @@ final class BalanceCancel extends BalanceSubcommand {
         BalancerStatusField status = session.call("read the balancer's status", BalancerCalls.status());
         print(BalancerViews.status(status));
         if (BalancerCalls.hasGoal(status, BalancerCalls.of(BalancerAction.BALANCE))) {
-            warn("the automatic balance continues; 'seedlog config set seedlog.balancer.auto.enable=false' ends it");
+            warn("the automatic balance continues; seedlog.balancer.auto.enable=false ends it");
         } else {
             warn("cancelled; running moves return to their old replicas within a second");
         }

@@ -70,6 +70,11 @@ public final class BrokerDecommission extends PlannedCommand {
     }
 
     @Override
+    String withoutMoves() {
+        return "nothing was changed; --execute unregisters the broker as soon as it is empty";
+    }
+
+    @Override
     String conclusion() {
         return "broker " + brokerId + " is empty and unregistered";
     }

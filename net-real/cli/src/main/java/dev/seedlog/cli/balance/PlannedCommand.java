@@ -35,6 +35,11 @@ abstract class PlannedCommand extends ClientCommand {
     /** The sentence after the goal is reached. */
     abstract String conclusion();
 
+    /** The sentence after a plan without moves that is not executed. */
+    String withoutMoves() {
+        return "there is no move to make now";
+    }
+
     @Override
     protected void validate() {
         if (detach && !execute) {
@@ -52,7 +57,7 @@ abstract class PlannedCommand extends ClientCommand {
             warn(plan.moveCount() - shown + " moves are not listed" + (all || isJson() ? "" : "; --all lists them"));
         }
         if (!execute) {
-            warn("nothing was changed; --execute " + (plan.moveCount() == 0 ? "continues" : "starts these moves"));
+            warn(plan.moveCount() == 0 ? withoutMoves() : "nothing was changed; --execute starts these moves");
         } else if (detach) {
             warn("the controller has begun; 'seedlog balance status' shows the progress");
         } else {

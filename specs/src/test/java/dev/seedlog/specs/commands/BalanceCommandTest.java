@@ -1,0 +1,101 @@
+package dev.seedlog.specs.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seedlog.cli.ExitStatus;
+import dev.seedlog.sim.driver.ClusterDriver;
+import dev.seedlog.sim.driver.RealCluster;
+import dev.seedlog.sim.driver.TopicSpec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The commands of the balancer against a real cluster. {@code BalancerStoriesTest} has its behaviour. */
+class BalanceCommandTest {
+    private static RealCluster.Builder cluster() {
+        return ClusterDriver.real().config("seedlog.balancer.max.disk.percent", "100")
+                .config("broker.heartbeat.interval.ms", "100");
+    }
+
+    @Test
+    void aPlanIsShownFollowedInterruptedAndCancelled() {
+        try (RealCluster cluster = cluster().controllers(1).brokers(2).start()) {
+            cluster.createTopic(TopicSpec.named("orders").replicas(2));
+            assertEquals("""
+                    PARTITIONS TO CHANGE  1
+                    TO COPY               0 B
+                    THROTTLE              50.0 MiB/s for each broker
+
+                    BROKERS
+                    BROKER  RACK  STATE            REPLICAS  LEADERS  SIZE
+                    2       -     decommissioning  1 -> 0    1 -> 0   0 B
+                    3       -     up               0 -> 1    0 -> 1   0 B
+
+                    MOVES
+                    TOPIC   PARTITION  FROM  TO  TO COPY  REASON
+                    orders  0          2     3   0 B      evacuation
+                    """, CommandRun.of(cluster, "broker decommission 2").succeeds());
+            assertTrue(CommandRun.of(cluster, "topic set-replication-factor orders 2 --json").succeeds()
+                    .contains("\"replicas\":{\"before\":0,\"after\":1}"));
+            assertTrue(CommandRun.of(cluster, "balance status --json").succeeds().startsWith("{\"state\":\"idle\""));
+
+            CommandRun.of(cluster, "config set --cluster seedlog.balancer.max.moves.per.broker=0").succeeds();
+            CommandRun move = stalled(cluster, "topic move-partition orders 0 --to 3 --execute");
+            assertTrue(CommandRun.of(cluster, "status").succeeds().contains("stalled; see 'seedlog balance status'"));
+            CommandRun.of(cluster, "balance cancel").succeeds();
+            assertEquals(ExitStatus.FAILURE, move.status());
+            assertTrue(move.err().contains("it was cancelled or replaced"), move::err);
+
+            assertEquals(ExitStatus.INTERRUPTED,
+                    stalled(cluster, "broker decommission 2 --execute").interrupt().status());
+            CommandRun.of(cluster, "config unset --cluster seedlog.balancer.max.moves.per.broker").succeeds();
+            CommandRun.of(cluster, "balance status --wait").succeeds();
+            assertEquals(List.of(3), cluster.isrOf("orders", 0));
+            assertNull(cluster.metadata().cluster().broker(2));
+        }
+    }
+
+    private static CommandRun stalled(RealCluster cluster, String line) {
+        CommandRun run = CommandRun.against(cluster.bootstrapServers()).start(line);
+        cluster.awaitUntil(() -> run.err().contains("waiting: orders-0 cannot begin to move"));
+        return run;
+    }
+
+    @Test
+    void aReplicaThatIsBeingAddedAndMaintenanceLeaveTheClusterHealthy() {
+        try (RealCluster cluster = cluster().controllers(1).brokers(2).config("replica.fetch.max.bytes", "100")
+                .config("seedlog.balancer.throttle.bytes.per.second", "1").start()) {
+            cluster.createTopic(TopicSpec.named("orders").replicas(2));
+            for (int batch = 0; batch < 3; batch++) {
+                CommandRun.against(cluster.bootstrapServers()).input("x".repeat(500)).run("produce orders").succeeds();
+            }
+            CommandRun.of(cluster, "topic set-replication-factor orders 2 --execute --detach").succeeds();
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "balance status").succeeds().contains("RUNNING"));
+
+            assertTrue(CommandRun.of(cluster, "broker maintenance 2").succeeds().contains("still leads orders-0"));
+            assertTrue(CommandRun.of(cluster, "status --json").succeeds()
+                    .contains("\"balancer\":\"moving\",\"in_maintenance\":[2]"));
+        }
+    }
+
+    @Test
+    void mistakesAndMissingPermissionsGetOneSentence() {
+        try (RealCluster cluster = cluster().config("allow.everyone.if.no.acl.found", "true")
+                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer").start()) {
+            CommandRun.of(cluster, "balance --execute cancel").fails(ExitStatus.USAGE,
+                    "put the options after 'cancel'");
+            CommandRun.of(cluster, "balance --detach").fails(ExitStatus.USAGE, "--detach needs --execute");
+            CommandRun.of(cluster, "broker maintenance 9").fails(ExitStatus.FAILURE, "There is no broker 9");
+            CommandRun.of(cluster, "broker decommission 1 --execute").fails(ExitStatus.FAILURE, "0 brokers remain");
+
+            CommandRun.of(cluster, "acl create -u * -o describe -o cluster-action --cluster").succeeds();
+            cluster.awaitUntil(() -> CommandRun.of(cluster, "balance").status() != ExitStatus.OK);
+
+            for (String line : List.of("balance", "balance cancel", "broker decommission 1", "broker maintenance 1")) {
+                CommandRun.of(cluster, line).fails(ExitStatus.FAILURE, "CLUSTER_AUTHORIZATION_FAILED");
+            }
+            CommandRun.of(cluster, "balance status").succeeds();
+        }
+    }
+}
