@@ -16,6 +16,7 @@ import dev.seedlog.controller.session.StorageReports;
 import dev.seedlog.metadata.BalancerImage;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.MetadataImage;
+import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.ReplicaChange;
 import dev.seedlog.metadata.TopicPartitionId;
 import java.util.ArrayList;
@@ -155,6 +156,12 @@ final class ClusterSurvey {
                 storage.usedBytes(id), Math.min(maxBytes.orElse(Long.MAX_VALUE), BrokerCapacity.UNKNOWN_BYTES));
     }
 
+    /** Whether a broker's replica is in a log directory that has failed. */
+    boolean isOffline(PartitionImage partition, int id) {
+        BrokerImage broker = image.cluster().broker(id);
+        return broker != null && !partition.isIncomplete(id) && !broker.hasOnlineDirectory(partition.directoryOf(id));
+    }
+
     boolean isFull(int id) {
         return image.cluster().isActive(id) && storage.isAbove(id, settings.maxDiskPercent());
     }
@@ -163,14 +170,24 @@ final class ClusterSurvey {
     LogSizes sizes() {
         Map<Integer, ReportedSizes> reports = new TreeMap<>();
         conditions.keySet().forEach(id -> reports.put(id, storage.sizesOf(id)));
-        return (broker, partition) -> {
-            ReportedSizes report = reports.get(broker);
-            return report == null ? 0 : report.sizeBytes(partition);
+        return new LogSizes() {
+            @Override
+            public long sizeBytes(int brokerId, TopicPartitionId partition) {
+                ReportedSizes report = reports.get(brokerId);
+                return report == null ? 0 : report.sizeBytes(partition);
+            }
+
+            @Override
+            public boolean isKnown(int brokerId) {
+                ReportedSizes report = reports.get(brokerId);
+                return report != null && report.round() > 0;
+            }
         };
     }
 
     Planner planner() {
-        return new Planner(image.topics(), conditions.keySet().stream().map(this::capacity).toList(), sizes(), goals);
+        return new Planner(image.topics(), conditions.keySet().stream().map(this::capacity).toList(), sizes(), goals,
+                state.moves().keySet());
     }
 
     /** Whether a plan may have moves. This looks at no partition, so it can be asked often. */

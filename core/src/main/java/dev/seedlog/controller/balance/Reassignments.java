@@ -40,6 +40,8 @@ final class Reassignments {
     private final LeadershipChanges changes;
     private final LogSizes sizes;
     private final List<MetadataRecord> records;
+    /** The moves that run on, and that this decision has not changed. */
+    private final Map<TopicPartitionId, ReplicaChange> continuing = new TreeMap<>();
     /** The partitions that this decision has looked at. A second record would be based on an outdated image. */
     private final Set<TopicPartitionId> touched = new TreeSet<>();
     private final Map<Integer, Inflow> inflows = new TreeMap<>();
@@ -97,7 +99,8 @@ final class Reassignments {
                 add(changes.changer(topic, partition, survey.image().cluster()::isActive).election(Election.PREFERRED)
                         .change(id.topicId(), id.partitionId()));
             } else if (!isObsolete(id, move, partition, progress) || !cancel(topic, id, partition, move)) {
-                count(id, move);
+                continuing.put(id, move);
+                count(id, move, partition);
                 return;
             }
             state = state.withMove(id, null);
@@ -110,15 +113,19 @@ final class Reassignments {
         return !survey.wants(id, move) || move.reason() != MoveReason.REQUESTED
                 && progress.isStalled(id, survey.nowNanos())
                 && move.added().stream().anyMatch(broker -> !partition.isr().containsInt(broker)
-                        && (!survey.image().cluster().isActive(broker) || survey.isFull(broker)));
+                        && (!survey.image().cluster().isActive(broker) || survey.isFull(broker)
+                                || survey.isOffline(partition, broker)));
     }
 
-    /** Returns false if the partition depends on a new replica by now. The move must then continue. */
+    /**
+     * Returns false if the partition may depend on a new replica by now; the move must then continue. A new replica that
+     * is in sync stands in for an old one that is not. Without a leader, it may have the only log that is left.
+     */
     private boolean cancel(TopicImage topic, TopicPartitionId id, PartitionImage partition, ReplicaChange move) {
         List<Integer> isr = partition.isr().stream().filter(move.from()::containsInt).toList();
         long activeInSync = isr.stream().filter(survey.image().cluster()::isActive).count();
-        if (move.added().stream().anyMatch(partition::mayBeElected)
-                && activeInSync < Math.min(changes.minIsr(topic.name()), move.from().size())) {
+        if (!partition.hasLeader()
+                || move.added().stream().anyMatch(partition::mayBeElected) && activeInSync < move.from().size()) {
             return false;
         }
         add(changes.changer(topic, partition, survey.image().cluster()::isActive).isr(isr)
@@ -129,11 +136,12 @@ final class Reassignments {
     /** Begins the planned moves for which there are slots and room, and drops those that are outdated. */
     void start(List<Move> planned) {
         for (Move move : planned) {
-            if (!hasSlot(move.change())) {
+            if (!hasSlot(move)) {
                 waitsForSlot = true;
                 waiting.add(move);
             } else if (isCurrent(move)) {
-                if (!touched.contains(move.id()) && move.change().added().stream().allMatch(to -> hasRoom(to, move))) {
+                if ((continuing.containsKey(move.id()) || !touched.contains(move.id()))
+                        && move.change().added().stream().allMatch(to -> hasRoom(to, move))) {
                     start(move);
                 } else {
                     waiting.add(move);
@@ -142,15 +150,17 @@ final class Reassignments {
         }
     }
 
-    private boolean hasSlot(ReplicaChange move) {
+    private boolean hasSlot(Move move) {
         int maxMoves = survey.settings().maxMovesPerBroker();
-        return maxMoves > 0 && running < MAX_RUNNING && started < MAX_STARTS_AT_ONCE
-                && move.added().stream().allMatch(broker -> inflow(broker).moves < maxMoves);
+        return maxMoves > 0 && (running < MAX_RUNNING || continuing.containsKey(move.id()))
+                && started < MAX_STARTS_AT_ONCE
+                && move.change().added().stream().allMatch(broker -> inflow(broker).moves < maxMoves);
     }
 
     private boolean isCurrent(Move move) {
         PartitionImage partition = survey.image().topics().partition(move.id().topicId(), move.id().partitionId());
-        return partition != null && partition.hasLeader() && !partition.assignment().isChanging()
+        return partition != null && partition.hasLeader()
+                && (!partition.assignment().isChanging() || continuing.containsKey(move.id()))
                 && partition.replicas().equals(move.from()) && survey.wants(move.id(), move.change())
                 && move.change().added().stream().allMatch(to -> survey.availability(to) == Availability.OPEN);
     }
@@ -162,6 +172,7 @@ final class Reassignments {
                 && capacity.usedBytes() + inflow(broker).missingBytes + move.sizeBytes() <= capacity.maxBytes();
     }
 
+    /** A running move that gets another target keeps its reason, and the replicas to which a cancellation returns. */
     private void start(Move move) {
         TopicImage topic = requireNonNull(survey.image().topics().topic(move.id().topicId()));
         PartitionImage partition = requireNonNull(topic.partition(move.id().partitionId()));
@@ -170,17 +181,21 @@ final class Reassignments {
         add(record);
         touched.add(move.id());
         started++;
+        ReplicaChange earlier = continuing.remove(move.id());
+        state = state.withMove(move.id(), null);
         if (record != null && partition.changedBy((PartitionChangeRecord) record.value()).assignment().isChanging()) {
-            state = state.withMove(move.id(), move.change());
-            count(move.id(), move.change());
+            state = state.withMove(move.id(),
+                    earlier == null ? move.change() : new ReplicaChange(earlier.reason(), earlier.from(), move.to()));
+            count(move.id(), move.change(), partition);
             move.change().added().forEach(broker -> inflow(broker).startedNow++);
         }
     }
 
-    private void count(TopicPartitionId id, ReplicaChange move) {
+    /** A replica takes a slot only while it can copy, so that a stalled move holds up no others. */
+    private void count(TopicPartitionId id, ReplicaChange move, PartitionImage partition) {
         running++;
         for (int broker : move.added()) {
-            inflow(broker).moves++;
+            inflow(broker).moves += partition.hasLeader() && !partition.isr().containsInt(broker) ? 1 : 0;
             inflow(broker).missingBytes += Math.max(0, sizes.sizeBytes(move.from(), id) - sizes.sizeBytes(broker, id));
         }
     }

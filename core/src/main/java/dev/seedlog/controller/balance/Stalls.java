@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.controller.call.Voters;
 import dev.seedlog.controller.plan.Goals;
+import dev.seedlog.controller.plan.LogSizes;
 import dev.seedlog.controller.plan.Move;
 import dev.seedlog.controller.plan.Obstacle;
 import dev.seedlog.metadata.PartitionImage;
@@ -24,11 +25,13 @@ final class Stalls {
             + " seedlog.balancer.dead.broker.timeout.ms";
 
     private final ClusterSurvey survey;
+    private final LogSizes sizes;
     private final List<BalancerStatusField.StallEntry> all = new ArrayList<>();
     private int stalledMoves;
 
     Stalls(ClusterSurvey survey, @Nullable Schedule schedule, MoveProgress progress) {
         this.survey = survey;
+        this.sizes = survey.sizes();
         Map<TopicPartitionId, ReplicaChange> moves = survey.state().moves();
         moves.forEach((id, move) -> ofMove(id, move, progress));
         if (schedule != null && schedule.basis().equals(survey.basis())) {
@@ -98,11 +101,14 @@ final class Stalls {
         for (int broker : copying) {
             if (!survey.image().cluster().isActive(broker)) {
                 return "waits for broker " + broker + ", which is down";
+            } else if (survey.isOffline(partition, broker)) {
+                return "waits for broker " + broker + ", whose log directory is offline";
             } else if (hasStoppedGaining && survey.isFull(broker)) {
                 return "waits for broker " + broker + ", whose disks are full";
             }
         }
-        return !hasStoppedGaining ? null : "does not catch up on broker " + copying.get(0)
+        boolean isMeasured = sizes.isKnown(partition.leader()) && sizes.isKnown(copying.get(0));
+        return !hasStoppedGaining || !isMeasured ? null : "does not catch up on broker " + copying.get(0)
                 + "; seedlog.balancer.throttle.bytes.per.second may be below the rate of its writes";
     }
 

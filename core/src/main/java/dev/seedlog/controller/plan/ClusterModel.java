@@ -83,6 +83,10 @@ final class ClusterModel {
         return open;
     }
 
+    boolean hasAllSizes() {
+        return open.stream().allMatch(broker -> sizes.isKnown(broker.id()));
+    }
+
     boolean hasSeveralRacks() {
         return hasSeveralRacks;
     }

@@ -22,7 +22,11 @@ final class EvenBytes {
         held = new PartitionsByBroker(cluster, cluster.partitions(), PartitionModel::replicas);
     }
 
+    /** A broker without sizes would stay the lightest one whatever it gets, so the moves would never end. */
     static Pass of(ClusterModel cluster) {
+        if (!cluster.hasAllSizes()) {
+            return Pass.NONE;
+        }
         long meanBytes = cluster.open().stream().mapToLong(BrokerModel::sizeBytes).sum()
                 / Math.max(1, cluster.open().size());
         return new Leveling(cluster, BrokerModel::sizeBytes, BrokerModel::replicas,

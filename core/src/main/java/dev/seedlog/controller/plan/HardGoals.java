@@ -3,11 +3,13 @@ package dev.seedlog.controller.plan;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.seedlog.metadata.MoveReason;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.IntList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +24,11 @@ final class HardGoals {
 
     private final ClusterModel cluster;
     private final Goals goals;
+    private final Set<TopicPartitionId> ownMoves;
     private final List<Obstacle> obstacles = new ArrayList<>();
 
-    HardGoals(ClusterModel cluster, Goals goals) {
+    HardGoals(ClusterModel cluster, Goals goals, Set<TopicPartitionId> ownMoves) {
+        this.ownMoves = ownMoves;
         this.cluster = cluster;
         this.goals = goals;
     }
@@ -94,19 +98,19 @@ final class HardGoals {
         }
     }
 
-    /** Prefers a replica that is out of sync, must leave anyway, shares its rack, or is on a loaded broker. */
+    /** Prefers a replica that is out of sync, must leave anyway, shares its rack, or is on a closed or loaded broker. */
     private static BrokerModel mostDispensable(PartitionModel partition) {
         return Collections.max(partition.replicas(),
                 Comparator.<BrokerModel, Boolean>comparing(broker -> !partition.image().isr().containsInt(broker.id()))
                         .thenComparing(BrokerModel::isEmptied).thenComparingInt(partition::replicasInRackOf)
-                        .thenComparing(ClusterModel.byLoad(partition)));
+                        .thenComparing(broker -> !broker.isOpen()).thenComparing(ClusterModel.byLoad(partition)));
     }
 
     /** The largest replicas go first, while there is most room. */
     private Pass evacuate(BrokerModel from) {
         return Pass.forEach(largestFirst(partition -> partition.replicas().contains(from)
                 || partition.image().assignment().removing().containsInt(from.id())), partition -> {
-                    BrokerModel to = partition.isMovable() ? destination(partition, from) : null;
+                    BrokerModel to = canReplace(partition, from) ? destination(partition, from) : null;
                     if (to != null) {
                         move(partition, from, to, MoveReason.EVACUATION);
                     } else {
@@ -114,6 +118,13 @@ final class HardGoals {
                                 cause(partition, from)));
                     }
                 });
+    }
+
+    /** A running move may wait for a replica that will never be in sync, so that one is replaced in its target. */
+    private boolean canReplace(PartitionModel partition, @Nullable BrokerModel from) {
+        return partition.isMovable() || from != null && ownMoves.contains(partition.id())
+                && partition.image().assignment().isChanging() && partition.image().hasLeader()
+                && partition.replicas().contains(from) && !partition.image().isr().containsInt(from.id());
     }
 
     private @Nullable BrokerModel destination(PartitionModel partition, @Nullable BrokerModel from) {
@@ -128,7 +139,7 @@ final class HardGoals {
 
     /** The reason why a replica has no {@link #destination}. */
     private Obstacle.Cause cause(PartitionModel partition, @Nullable BrokerModel from) {
-        if (!partition.isMovable()) {
+        if (!canReplace(partition, from)) {
             return requireNonNullElse(partition.hindrance(), Obstacle.Cause.REASSIGNING);
         }
         if (cluster.bestFor(partition, from, to -> true) == null) {

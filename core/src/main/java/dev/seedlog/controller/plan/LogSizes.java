@@ -9,6 +9,11 @@ public interface LogSizes {
     /** The local bytes of a replica; 0 if they are unknown. */
     long sizeBytes(int brokerId, TopicPartitionId partition);
 
+    /** Whether a broker has reported its sizes. Kafka's brokers never do. */
+    default boolean isKnown(int brokerId) {
+        return true;
+    }
+
     /** The size of a partition's largest replica, so that a dead broker's figures are not missed. */
     default long sizeBytes(IntList replicas, TopicPartitionId partition) {
         long largest = 0;

@@ -1,10 +1,12 @@
 package dev.seedlog.controller.plan;
 
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.metadata.TopicsImage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +49,13 @@ public final class Planner {
      * Prepares a plan without computing it.
      *
      * @param brokers all brokers that are registered or have a replica
+     * @param ownMoves the reassignments in progress whose target the plan may change
      */
-    public Planner(TopicsImage topics, List<BrokerCapacity> brokers, LogSizes sizes, Goals goals) {
+    public Planner(TopicsImage topics, List<BrokerCapacity> brokers, LogSizes sizes, Goals goals,
+            Set<TopicPartitionId> ownMoves) {
         this.cluster = new ClusterModel(brokers, sizes);
         this.goals = goals;
-        this.hardGoals = new HardGoals(cluster, goals);
+        this.hardGoals = new HardGoals(cluster, goals, ownMoves);
         this.passes = Pass.sequence(List.of(
                 () -> Pass.nested(topics.byId().values(), cluster::load),
                 () -> Pass.forEach(cluster.brokers(), broker -> before.add(broker.load())),

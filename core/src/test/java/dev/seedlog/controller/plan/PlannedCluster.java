@@ -11,6 +11,7 @@ import dev.seedlog.wire.IntList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -25,6 +26,7 @@ final class PlannedCluster {
     private final Map<TopicPartitionId, Long> sizes = new LinkedHashMap<>();
     private Goals goals = new Goals(Goals.Scope.EVERYTHING, Map.of(), Map.of());
     private int topics;
+    private int silent = -1;
 
     /** Brokers with racks of different sizes, unequal loads, and some that are closed, leave or have small disks. */
     static PlannedCluster random(long seed) {
@@ -73,6 +75,12 @@ final class PlannedCluster {
         return this;
     }
 
+    /** A broker that reports no sizes, as Kafka's. */
+    PlannedCluster silent(int id) {
+        silent = id;
+        return this;
+    }
+
     PlannedCluster goals(Goals wanted) {
         goals = wanted;
         return this;
@@ -103,7 +111,19 @@ final class PlannedCluster {
         return new Planner(new TopicsImage(TreePMap.from(byId), TreePMap.empty()),
                 brokers.values().stream().map(each -> new BrokerCapacity(each.id(), each.rack(), each.availability(),
                         each.maxReplicas(), used.getOrDefault(each.id(), 0L), each.maxBytes())).toList(),
-                (broker, id) -> sizes.get(id), goals);
+                new ReportedSizes(), goals, Set.of());
+    }
+
+    private final class ReportedSizes implements LogSizes {
+        @Override
+        public long sizeBytes(int brokerId, TopicPartitionId partition) {
+            return isKnown(brokerId) ? sizes.get(partition) : 0;
+        }
+
+        @Override
+        public boolean isKnown(int brokerId) {
+            return brokerId != silent;
+        }
     }
 
     MovePlan plan() {

@@ -210,4 +210,12 @@ class PlannerTest {
                 .summaryStatistics();
         return all.getMax() - all.getMin();
     }
+
+    @Test
+    void aBalanceEndsBesideABrokerThatReportsNoSizes() {
+        PlannedCluster cluster = new PlannedCluster().brokers(2, 1).silent(1)
+                .topic(8, any -> 100 * PlannedCluster.MIB, number -> IntList.of(number % 2));
+        cluster.balance();
+        assertEquals(List.of(), cluster.plan().moves());
+    }
 }

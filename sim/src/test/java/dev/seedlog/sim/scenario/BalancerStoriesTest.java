@@ -38,16 +38,16 @@ import org.junit.jupiter.api.Test;
  */
 class BalancerStoriesTest {
     private static final String AUTO = "seedlog.balancer.auto.enable";
-    private static final String THROTTLE = "seedlog.balancer.throttle.bytes.per.second";
-    private static final String MAX_MOVES = "seedlog.balancer.max.moves.per.broker";
+    static final String THROTTLE = "seedlog.balancer.throttle.bytes.per.second";
+    static final String MAX_MOVES = "seedlog.balancer.max.moves.per.broker";
     private static final String DEAD_TIMEOUT = "seedlog.balancer.dead.broker.timeout.ms";
-    private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
+    static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
     private static final String FOLLOWERS = "follower.replication.throttled.replicas";
-    private static final String SLOW = "1";
-    private static final String FAST = "1000000";
+    static final String SLOW = "1";
+    static final String FAST = "1000000";
 
     /** Brokers 2 and up. With small fetches, the slow throttle keeps a move running. */
-    private static SimulatedCluster.Builder brokers(long seed, int count) {
+    static SimulatedCluster.Builder brokers(long seed, int count) {
         return simulated(seed).controllers(1).brokers(count).config("replica.fetch.max.bytes", "200");
     }
 
@@ -60,7 +60,7 @@ class BalancerStoriesTest {
         return t;
     }
 
-    private static Scenario fill(Scenario t, String topic) {
+    static Scenario fill(Scenario t, String topic) {
         var producer = t.producer();
         for (int partition : topic(t, topic).partitions().keySet()) {
             for (int batch = 0; batch < 8; batch++) {
@@ -70,13 +70,13 @@ class BalancerStoriesTest {
         return t;
     }
 
-    private static Scenario on(Scenario t, String topic, int... replicas) {
+    static Scenario on(Scenario t, String topic, int... replicas) {
         SimulatedNode[] nodes = IntStream.of(replicas).mapToObj(t::node).toArray(SimulatedNode[]::new);
         t.topic(topic, replicas(nodes.length)).operator().move(topic + "-0", nodes);
         return t.expectIsr(topic + "-0", nodes);
     }
 
-    private static TopicImage topic(Scenario t, String name) {
+    static TopicImage topic(Scenario t, String name) {
         return t.cluster().metadata().topics().topic(name);
     }
 
@@ -98,7 +98,7 @@ class BalancerStoriesTest {
         return count(t, (partition, id) -> partition.leader() == id);
     }
 
-    private static List<String> throttles(Scenario t) {
+    static List<String> throttles(Scenario t) {
         List<String> found = new ArrayList<>();
         t.cluster().metadata().configs().byResource().forEach((resource, values) -> values.forEach((key, value) -> {
             if (key.matches("(leader|follower)\\.replication\\.throttled.*")) {
@@ -109,7 +109,7 @@ class BalancerStoriesTest {
     }
 
     /** The end of the story starts the node again, and it must then join as a new broker. */
-    private static void expectRemoved(Scenario t, int id) {
+    static void expectRemoved(Scenario t, int id) {
         assertFalse(isRegistered(t, id));
         t.node(id).stop();
     }
