@@ -103,7 +103,8 @@ public final class Balancer implements BalancerRequests {
             BalancerImage.of(controller.image()).recordsTo(next).forEach(decision::append);
             maintenance.elections().forEach(decision::append);
         }
-        return decision.splittable(BalancerReports.withoutMoves(maintenance));
+        return decision
+                .splittable(BalancerReports.withoutMoves(maintenance, request.notesOnCancellation(controller.image())));
     }
 
     /** A client that watches gets newer sizes than the balancer needs. */

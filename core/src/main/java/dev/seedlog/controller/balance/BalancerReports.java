@@ -44,9 +44,11 @@ final class BalancerReports {
     }
 
     /** The response to a request that moves no replica. Its elections count as moves. */
-    static AlterPartitionReassignmentsResponse withoutMoves(Maintenance maintenance) {
+    static AlterPartitionReassignmentsResponse withoutMoves(Maintenance maintenance, List<String> otherNotes) {
+        List<String> notes = new ArrayList<>(maintenance.notes());
+        notes.addAll(otherNotes);
         return response(
-                new BalancerPlanField(maintenance.elections().size(), 0, 0, maintenance.notes(), List.of(), List.of()));
+                new BalancerPlanField(maintenance.elections().size(), 0, 0, notes, List.of(), List.of()));
     }
 
     private static AlterPartitionReassignmentsResponse response(BalancerPlanField plan) {

@@ -247,6 +247,13 @@ final class GoalRequest {
         return notes;
     }
 
+    /** A cancellation comes too late for a voter that only waits to leave the quorum. */
+    List<String> notesOnCancellation(MetadataImage image) {
+        int id = field.brokerId();
+        return action != BalancerAction.CANCEL_DECOMMISSION || image.cluster().broker(id) != null ? List.of()
+                : List.of("Broker " + id + " is unregistered already, and joins again only when it is restarted.");
+    }
+
     /** The effect of the request on leaders. */
     Maintenance maintenance(ControllerState controller, BalancerImage next) {
         return action == BalancerAction.BEGIN_MAINTENANCE || action == BalancerAction.END_MAINTENANCE

@@ -389,6 +389,8 @@ class BalancerStoriesTest {
             t.balancer().decommission(t.node(1)).expectStall("broker 1 stays a voter");
             t.runFor(10_000).voters().expect(t.node(1), t.node(2), t.node(3));
             assertFalse(isRegistered(t, 1));
+            assertEquals(List.of("Broker 1 is unregistered already, and joins again only when it is restarted."),
+                    t.balancer().plan(BalancerCalls.ofBroker(BalancerAction.CANCEL_DECOMMISSION, 1, false)).notes());
 
             t.node(3).start();
             t.balancer().expectRest();

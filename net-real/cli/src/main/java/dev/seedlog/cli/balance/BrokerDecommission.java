@@ -40,7 +40,8 @@ public final class BrokerDecommission extends PlannedCommand {
             super.run(session);
             return;
         }
-        session.call("cancel the decommission of broker " + brokerId, BalancerCalls.execute(cancellation()));
+        session.call("cancel the decommission of broker " + brokerId, BalancerCalls.execute(cancellation()))
+                .notes().forEach(this::warn);
         print(new Table("BROKER", "DECOMMISSIONING").add(brokerId, false));
     }
 
