@@ -118,7 +118,7 @@ final class Reassignments {
     }
 
     /**
-     * Returns false if the partition may depend on a new replica by now; the move must then continue. A new replica that
+     * Returns false if the partition may depend on a new replica; the move must then continue. A new replica that
      * is in sync stands in for an old one that is not. Without a leader, it may have the only log that is left.
      */
     private boolean cancel(TopicImage topic, TopicPartitionId id, PartitionImage partition, ReplicaChange move) {

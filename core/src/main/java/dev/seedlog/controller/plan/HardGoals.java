@@ -98,7 +98,7 @@ final class HardGoals {
         }
     }
 
-    /** Prefers a replica that is out of sync, must leave anyway, shares its rack, or is on a closed or loaded broker. */
+    /** Prefers a replica that is out of sync, must leave, shares its rack, or is on a closed or loaded broker. */
     private static BrokerModel mostDispensable(PartitionModel partition) {
         return Collections.max(partition.replicas(),
                 Comparator.<BrokerModel, Boolean>comparing(broker -> !partition.image().isr().containsInt(broker.id()))
