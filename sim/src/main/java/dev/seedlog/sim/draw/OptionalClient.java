@@ -8,6 +8,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import dev.seedlog.sim.workload.hostile.HostileProgram;
 import dev.seedlog.sim.workload.hostile.HostileUser;
 import dev.seedlog.sim.workload.hostile.StateFlood;
+import dev.seedlog.sim.workload.operator.BalancerProgram;
 import dev.seedlog.sim.workload.operator.DirectoryMover;
 import dev.seedlog.sim.workload.quota.QuotaProgram;
 import dev.seedlog.sim.workload.security.GuestProgram;
@@ -31,7 +32,9 @@ public enum OptionalClient {
     /** Moves replicas between log directories. */
     DIRECTORY_MOVER("directory-mover"),
     /** Runs the threads of a streams group. */
-    STREAMS(StreamsProgram.NAME);
+    STREAMS(StreamsProgram.NAME),
+    /** Decommissions, adds and restarts brokers, with settings for the balancer and a spare broker. */
+    BALANCER(BalancerProgram.NAME);
 
     private final String id;
 
@@ -58,6 +61,7 @@ public enum OptionalClient {
             case HOSTILE -> new HostileProgram(workload, client);
             case QUOTA -> new QuotaProgram(workload, client);
             case DIRECTORY_MOVER -> new DirectoryMover(workload, client, plan.settings().logDirs());
+            case BALANCER -> new BalancerProgram(workload, client, ClusterDraw.shape(plan.topology()));
             case STREAMS -> new StreamsProgram(workload, client,
                     Integer.parseInt(plan.settings().node().get(StreamsProgram.STANDBY_REPLICAS)));
         };
@@ -70,6 +74,7 @@ public enum OptionalClient {
             case GUEST, PASSWORD -> plan.settings().node().containsKey(RunSettings.AUTHORIZER);
             case QUOTA -> plan.settings().node().containsKey(RunSettings.QUOTA_WINDOWS);
             case DIRECTORY_MOVER -> plan.settings().logDirs().size() > 1;
+            case BALANCER -> BalancerDraw.isIn(plan.topology());
             case STREAMS -> plan.settings().node().containsKey(StreamsProgram.STANDBY_REPLICAS)
                     && StreamsProgram.sourceIn(plan.workload()).isPresent();
         };

@@ -54,10 +54,10 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         replication = Collections.unmodifiableMap(new TreeMap<>(replication));
     }
 
-    /** This topology with another configuration for replication. */
-    public SimTopology withReplication(String key, String value) {
+    /** This topology with another configuration for replication. A null value removes it. */
+    public SimTopology withReplication(String key, @Nullable String value) {
         Map<String, String> more = new TreeMap<>(replication);
-        more.put(key, value);
+        more.compute(key, (same, replaced) -> value);
         return new SimTopology(nodes, replicas, more, movingController, racks, roles, kafkaPercent);
     }
 

@@ -62,7 +62,9 @@ public final class SimplerPlans {
         if (!plan.workload().has(ClusterPlan.class)) {
             simpler.add(settings.withFeatures(ClusterFeatures.LATEST));
         }
-        return Stream.concat(Stream.of(TierDraw.removeFrom(plan)), simpler.stream().map(plan::withSettings));
+        Plan withoutBalancer = plan.withTopology(plan.topology().withReplication(BalancerDraw.AUTOMATIC, null));
+        return Stream.concat(Stream.of(TierDraw.removeFrom(plan), withoutBalancer),
+                simpler.stream().map(plan::withSettings));
     }
 
     /** Each smaller topology, with each assignment of the faults to its nodes that keeps their order. */

@@ -59,8 +59,8 @@ public final class SwarmDraw {
         SwarmDraw draw = new SwarmDraw(root.fork("swarm"));
         SimOptions world = SimOptions.drawn(root.fork("world"));
         int shards = 1 + root.fork("shards").nextInt(MAX_SHARDS);
-        SimTopology topology = SimTopology.draw(root.fork("topology")).drawVoters(root.fork("voters"))
-                .drawRacks(root.fork("racks")).drawRoles(root.fork("roles"));
+        SimTopology topology = BalancerDraw.applyTo(SimTopology.draw(root.fork("topology")), root.fork("balancer"))
+                .drawVoters(root.fork("voters")).drawRacks(root.fork("racks")).drawRoles(root.fork("roles"));
         long durationNanos = SECOND * draw.between(60, 85);
         RunSettings settings = new RunSettings(draw.nodeSettings(shards, openFiles(root.fork("open files"))),
                 ClusterFeatures.LATEST, world, durationNanos, false);
@@ -74,7 +74,8 @@ public final class SwarmDraw {
         if (tiers.nextInt(TIERED_RUNS) == 0) {
             plan = TierDraw.applyTo(plan, tiers);
             mix = TierDraw.addFaults(mix, root.fork("faults of the store"));
-        } else if (!topology.isSole() && root.fork("dialects").nextInt(MIXED_RUNS) == 0) {
+        } else if (!topology.isSole() && !BalancerDraw.isIn(topology)
+                && root.fork("dialects").nextInt(MIXED_RUNS) == 0) {
             plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
         }
         plan = QueueDraw.applyTo(plan, root.fork("queues"));

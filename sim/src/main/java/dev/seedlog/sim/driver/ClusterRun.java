@@ -114,6 +114,10 @@ final class ClusterRun {
         nemesis.add(fault);
     }
 
+    OperatedServers operated() {
+        return new OperatedServers(world, servers, nemesis);
+    }
+
     boolean hasFaults() {
         return hasFaults;
     }

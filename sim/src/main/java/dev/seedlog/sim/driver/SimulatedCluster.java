@@ -22,6 +22,7 @@ import dev.seedlog.sim.oracle.EventRate;
 import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
 import dev.seedlog.sim.report.Timeline;
+import dev.seedlog.sim.workload.client.OperatedNodes;
 import dev.seedlog.simworld.SimFailure;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimOptions;
@@ -279,6 +280,11 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     /** The nodes as the oracle and the nemesis see them. */
     public ServerCluster servers() {
         return servers;
+    }
+
+    /** The nodes as the operators of a workload see them. */
+    public OperatedNodes operatedNodes() {
+        return run.operated();
     }
 
     /** The events so far. */

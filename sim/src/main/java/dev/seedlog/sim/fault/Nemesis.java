@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 public final class Nemesis {
     /** A fault waits this long for a role that no node has, such as the leader during an election. */
     private static final long TARGET_TIMEOUT_NANOS = Nanos.ofSeconds(10);
+    private static final long RESTART_NANOS = Nanos.ofMillis(200);
 
     private final List<Fault> faults;
     /** The outcomes of the faults whose time has come, by their index. */
@@ -55,6 +56,7 @@ public final class Nemesis {
     private final QuorumFaults quorum;
     private final WindowFaults windows;
     private final WindowDetector detector;
+    private boolean isHealed;
 
     /**
      * Forces the rare paths of the plan at once, so that they also apply while the nodes are formatted.
@@ -113,6 +115,15 @@ public final class Nemesis {
         if (faults.get(index) instanceof Scheduled scheduled) {
             events.in(Nanos.ofMillis(scheduled.atMs()) - site.world().nowNanos(),
                     () -> outcomes.put(index, awaitTarget(scheduled)));
+        }
+    }
+
+    /** Restarts a node at an operator's request. After the end of all faults, it does not wait for a shutdown. */
+    public void restart(ServerNode server) {
+        if (isHealed) {
+            node(server.node()).operator().restart();
+        } else {
+            node(server.node()).processes().restart(RESTART_NANOS);
         }
     }
 
@@ -218,6 +229,7 @@ public final class Nemesis {
 
     /** Ends all faults, and starts the stopped nodes. */
     public void heal() {
+        isHealed = true;
         events.end();
         careless.end();
         nodes.forEach(node -> node.processes().end());

@@ -11,6 +11,7 @@ import dev.seedlog.sim.cluster.CommittedMetadata;
 import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.sim.draw.BalancerDraw;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.fault.FaultBudget;
 import dev.seedlog.sim.report.Violation;
@@ -43,6 +44,7 @@ public final class ClusterOracle {
     private final RecoveryCheck recovery;
     private final StoreAudit store;
     private final EventRate rate;
+    private @Nullable ThrottleWatch throttles;
     private @Nullable Clients clients;
     private long settleNanos;
     private boolean mayHaveGaps;
@@ -70,6 +72,11 @@ public final class ClusterOracle {
             decisions.onCommitted(record);
             events.onEvent(node, record);
         }));
+        if (BalancerDraw.isIn(plan.topology())) {
+            throttles = new ThrottleWatch(recorder);
+            decisions.observeMetadata(throttles);
+            decisions.observeMetadata(new BalancerWatch(recorder));
+        }
         recovery = new RecoveryCheck(cluster, replicas);
         store = new StoreAudit(world, cluster, replicas.tiers(), recorder);
         rate = new EventRate(world, plan.workload());
@@ -195,6 +202,8 @@ public final class ClusterOracle {
             RecoveryCheck.Obstacle obstacle = recovery.unrecovered(cluster.nodes());
             stuck(obstacle == null ? check.unread() : obstacle.scope(),
                     problem + (obstacle == null ? "" : "; " + obstacle.what()));
+        } else if (throttles != null) {
+            throttles.checkNoneIsLeft(cluster.metadata().newest());
         }
         return problem == null;
     }

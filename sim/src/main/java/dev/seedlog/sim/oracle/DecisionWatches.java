@@ -48,6 +48,11 @@ final class DecisionWatches implements IoObserver {
         });
     }
 
+    /** Passes the committed batches of the metadata log to a further watch. */
+    void observeMetadata(MetadataReplay.Observer observer) {
+        replay.observe(observer);
+    }
+
     /** A record of a coordinator is committed. */
     void onCommitted(Event record) {
         promises.onCommitted(record);

@@ -46,6 +46,12 @@ final class MetadataReplay implements QuorumObserver {
         }
     }
 
+    /** Follows the committed batches, in their order. */
+    interface Observer {
+        void onBatch(MetadataImage before, List<MetadataRecord> records, MetadataImage after);
+    }
+
+    private final List<Observer> observers = new ArrayList<>();
     private final LongSupplier nowNanos;
     private final RecordReader reader = new RecordReader(new Codecs(CodecInstances.pureJava()));
     private final ImageLoader loader = new ImageLoader(SupportedFeatures.CURRENT);
@@ -62,11 +68,17 @@ final class MetadataReplay implements QuorumObserver {
         if (isComplete && batch.baseOffset() == byEndOffset.lastKey()) {
             List<MetadataRecord> records = new ArrayList<>();
             State state = read(batch, byEndOffset.lastEntry().getValue(), records);
+            MetadataImage before = loader.published();
             loader.records(batch.baseOffset(), batch.partitionLeaderEpoch(), batch.maxTimestamp(), records);
             loader.publish();
             byEndOffset.put(batch.nextOffset(), new State(nowNanos.getAsLong(), batch.partitionLeaderEpoch(),
                     loader.published(), state.voters, state.kraftVersion));
+            observers.forEach(each -> each.onBatch(before, records, loader.published()));
         }
+    }
+
+    void observe(Observer observer) {
+        observers.add(observer);
     }
 
     /** The state in the file of a snapshot. */

@@ -132,6 +132,26 @@ public final class Totals {
         VOTERS_REMOVED("voters removed"),
         /** Reassignments that were started with a throttle. */
         THROTTLED("reassignments throttled"),
+        /** Moves of the balancer that have reached their target. */
+        BALANCER_MOVES("balancer's moves finished"),
+        /** Those that the balancer or an operator has cancelled or replaced. */
+        BALANCER_MOVES_GIVEN_UP("balancer's moves given up"),
+        /** Finished moves off a broker that was down, and was not being decommissioned. */
+        DEAD_REPLICAS_REPLACED("replicas of dead brokers replaced"),
+        /** Balances that an operator has requested, and that are complete or cancelled. */
+        BALANCES("requested balances ended"),
+        /** Balances that were completed with the automatic balancer on, and with a new broker. */
+        AUTOMATIC_BALANCES("automatic balances completed"),
+        /** Brokers that the balancer has emptied and unregistered. */
+        BROKERS_DECOMMISSIONED("brokers decommissioned"),
+        /** Those that have joined again. */
+        BROKERS_ADDED("brokers added"),
+        /** Brokers that have entered maintenance. */
+        MAINTENANCES("maintenances begun"),
+        /** Restarts that can-stop has allowed. */
+        STOPS_ALLOWED("stops allowed"),
+        /** Restarts that can-stop has delayed. */
+        STOPS_DELAYED("stops delayed"),
         /** Committed transactions. */
         TRANSACTIONS("transactions committed"),
         /** Committed transactions that have read lists. */

@@ -66,8 +66,10 @@ public final class SeedRun {
         Recorder recorder = cluster.oracle().recorder();
         Totals totals = new Totals();
         cluster.servers().metadata().whenNewer(new PartitionCounts(totals)::look);
+        cluster.servers().metadata().whenNewer(new BalancerCounts(totals)::look);
         cluster.servers().metadata().whenNewer(new TopicDefaults(plan, recorder)::look);
         Workload workload = workloadOf(plan, cluster.servers(), recorder);
+        workload.clusterWork().operate(cluster.operatedNodes());
         try {
             options.observer().onStart(cluster);
             SeedResult result = cluster.resultOf(() -> drive(plan, cluster, workload, options.substitutes()));

@@ -3,6 +3,7 @@ package dev.seedlog.sim.mutant;
 import dev.seedlog.replica.fetch.PlantedGrantBugs;
 import dev.seedlog.server.sasl.PlantedLoginBugs;
 import dev.seedlog.server.service.PlantedAccessBugs;
+import dev.seedlog.sim.draw.BalancerDraw;
 import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
@@ -54,7 +55,7 @@ enum CheckBug {
     LAST_RECORD_FORGOTTEN("node-exit", "clean-restart", SingleFaultBug.LAST_RECORD_FORGOTTEN.bug()),
     /** The response with a new token cannot be encoded in old versions. The node fails only that request. */
     OLD_TOKEN_VERSION_FORGOTTEN("node-failed", VerdictOfSeed.NONE,
-            Bug.in("controller.CreateDelegationTokenHandler", "decide/4",
+            Bug.in("controller.security.CreateDelegationTokenHandler", "decide/4",
                     PlantedRequestBugs.NewestVersionAssumed.class)),
     /** A client stops connecting to a broker after some attempts. */
     TIRED_OF_CONNECTING("no-progress", "refuse", SingleFaultBug.TIRED_OF_CONNECTING.bug()),
@@ -64,7 +65,7 @@ enum CheckBug {
     FULL_QUEUE_FATAL("admin-rejected", "rare-paths", SingleFaultBug.FULL_QUEUE_FATAL.bug()),
     /** A topic configuration is acknowledged but not applied. */
     SETTING_FORGOTTEN("nonlinearizable", VerdictOfSeed.NONE,
-            Bug.in("controller.AlterConfigsHandler", "withClearedElr/0", PlantedBugs.NoneOfThem.class)),
+            Bug.in("controller.config.AlterConfigsHandler", "withClearedElr/0", PlantedBugs.NoneOfThem.class)),
     /** The former log of a replica that has moved to another log directory is not deleted. */
     FORMER_LOG_KEPT("replica-twice", VerdictOfSeed.NONE,
             Bug.in("replica.DirectoryMove", "deleteFormerFiles/0", PlantedBugs.Nothing.class)),
@@ -104,7 +105,7 @@ enum CheckBug {
     PRODUCER_IDS_COME_ROUND("producer-id-reused", "client-kill", SingleFaultBug.PRODUCER_IDS_COME_ROUND.bug()),
     /** Some topics are created although the response is an error. */
     CREATED_AFTER_ALL("create-topics", VerdictOfSeed.NONE,
-            Bug.in("controller.CreateTopicsHandler", "createOrReject/1", PlantedBugs.CreatedAfterAll.class)),
+            Bug.in("controller.topic.CreateTopicsHandler", "createOrReject/1", PlantedBugs.CreatedAfterAll.class)),
     /** A broker stops if it is not registered within 40 ms. */
     REGISTERED_SOON_OR_NEVER("node-exit", "kill",
             Bug.in("node.BrokerTiming", "registrationTimeoutMs/0", PlantedBugs.FortyMillis.class)),
@@ -116,13 +117,13 @@ enum CheckBug {
             Bug.in("client.fetch.FetchDecoder", "damaged/0", PlantedClientBugs.DamageIsFatal.class)),
     /** Random ids depend on the machine's real clock. */
     MOMENT_OF_THE_MACHINE("nondeterminism", VerdictOfSeed.TWICE,
-            Bug.in("controller.RandomUuids", "draw/1", PlantedBugs.MomentOfTheMachine.class)),
+            Bug.in("controller.call.RandomUuids", "draw/1", PlantedBugs.MomentOfTheMachine.class)),
     /** A partition without a reassignment is listed as being reassigned. */
     RESTING_LISTED("wrong-reassignment", VerdictOfSeed.NONE,
-            Bug.in("controller.AlterPartitionReassignmentsHandler", "isMoving/1", PlantedBugs.Always.class)),
+            Bug.in("controller.partition.AlterPartitionReassignmentsHandler", "isMoving/1", PlantedBugs.Always.class)),
     /** A downgrade of the metadata version is accepted although records would be lost. */
     DOWNGRADE_TAKEN("unsafe-downgrade", VerdictOfSeed.NONE,
-            Bug.in("controller.UpdateFeaturesHandler", "checkNothingIsLost/1", PlantedBugs.Nothing.class)),
+            Bug.in("controller.config.UpdateFeaturesHandler", "checkNothingIsLost/1", PlantedBugs.Nothing.class)),
     /** An automatically created topic gets the controller's defaults instead of the broker's. */
     DEFAULTS_OF_CONTROLLER("topic-defaults", VerdictOfSeed.ALL,
             Bug.in("server.admin.TopicAutoCreation", "wanted/1", PlantedClusterBugs.DefaultsOfController.class)),
@@ -237,7 +238,27 @@ enum CheckBug {
             Bug.in("share.DeliveryRules", "failedState/0", PlantedShareBugs.Archived.class)),
     /** A share coordinator deletes the snapshots of its states. */
     SNAPSHOTS_PRUNED("deleted-too-early", VerdictOfSeed.NONE,
-            Bug.in("share.ShareMachine", "firstNeededOffset/1", PlantedShareBugs.NothingNeeded.class));
+            Bug.in("share.ShareMachine", "firstNeededOffset/1", PlantedShareBugs.NothingNeeded.class)),
+    /** A requested balance gives replicas to a broker that is being decommissioned. */
+    BALANCED_ONTO_LEAVING("unsafe-move", VerdictOfSeed.ALL,
+            Bug.in("controller.balance.ClusterSurvey", "availability/1", PlantedBalancerBugs.OpenInABalance.class)),
+    /** A move drops a replica that is out of sync before the new one has caught up. */
+    SUCCESSOR_NOT_AWAITED("unsafe-move", VerdictOfSeed.ALL,
+            Bug.in("controller.partition.PartitionChangeBuilder", "completeReassignment/0",
+                    PlantedBalancerBugs.CompletedAtOnce.class)),
+    /** A decommission unregisters a broker that still has replicas. */
+    UNREGISTERED_WITH_REPLICAS("wrong-unregistration", VerdictOfSeed.ALL,
+            Bug.in("controller.balance.ClusterSurvey", "hasReplicas/1", PlantedClusterBugs.Never.class)),
+    /** The balancer takes an operator's throttled rate for its own. */
+    FOREIGN_RATE_REPLACED("wrong-throttle", VerdictOfSeed.ALL,
+            Bug.in("controller.balance.Throttles", "updateRate/3", PlantedBalancerBugs.AnyRateOwned.class)),
+    /** Leader elections ignore maintenance. */
+    ELECTED_IN_MAINTENANCE("maintenance-ignored", VerdictOfSeed.ALL,
+            Bug.in("controller.partition.PartitionChangeBuilder", "leadsLast/1",
+                    PlantedBalancerBugs.NoBrokerLeadsLast.class)),
+    /** The balancer keeps the goal of a replication factor that it has reached. */
+    GOAL_NEVER_REMOVED("no-progress", VerdictOfSeed.ALL,
+            Bug.in("controller.balance.GoalCompletion", "completeFactor/2", PlantedBugs.Nothing.class));
 
     private final String check;
     private final String faults;
@@ -249,13 +270,15 @@ enum CheckBug {
         this.bug = bug;
     }
 
-    /** Whether a seed's run can show it. Only some clusters have replicas, queues, or ACLs. */
+    /** Whether a seed's run can show it. Only some clusters have replicas, queues, ACLs, or the balancer. */
     boolean mayShow(long seed) {
         Plan plan = SwarmDraw.draw(seed);
         return switch (this) {
             case UNKNOWN_EPOCH_SHARED, FETCHED_EPOCH_UNTOLD -> plan.topology().replicas() > 1;
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
+            case BALANCED_ONTO_LEAVING, SUCCESSOR_NOT_AWAITED, UNREGISTERED_WITH_REPLICAS, FOREIGN_RATE_REPLACED,
+                    ELECTED_IN_MAINTENANCE, GOAL_NEVER_REMOVED -> BalancerDraw.isIn(plan.topology());
             default -> !bug.className().contains(".share.") || plan.workload().has(WorkerPlan.class);
         };
     }

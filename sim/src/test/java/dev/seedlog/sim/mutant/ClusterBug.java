@@ -22,7 +22,8 @@ enum ClusterBug {
     MIN_ISR_IGNORED(Bug.in("replica.leader.PartitionLeader", "minInsyncReplicas/0", PlantedClusterBugs.One.class),
             "theLastReplicaAcknowledgesNothingBelowTheMinimumIsr"),
     /** The controller accepts an ISR change of an earlier leader epoch. */
-    STALE_ISR_OBEYED(Bug.in("controller.AlterPartitionHandler", "problem/4", PlantedClusterBugs.StaleObeyed.class),
+    STALE_ISR_OBEYED(
+            Bug.in("controller.partition.AlterPartitionHandler", "problem/4", PlantedClusterBugs.StaleObeyed.class),
             "anIsrChangeOfAnEarlierLeaderEpochIsRejected"),
     /** The unflushed records of a voter count towards the high watermark of the metadata log. */
     UNFLUSHED_METADATA_COUNTED(Bug.in("raft.LogTracker", "isFlushed/0", PlantedBugs.Always.class),
@@ -41,14 +42,18 @@ enum ClusterBug {
             "aVoterUnderRepairDoesNotVote"),
 
     /** A replica that leaves an ISR below its minimum does not become eligible to lead (KIP-966). */
-    NOBODY_ELIGIBLE(Bug.in("controller.PartitionChangeBuilder", "chooseEligible/0", PlantedBugs.Nothing.class),
+    NOBODY_ELIGIBLE(
+            Bug.in("controller.partition.PartitionChangeBuilder", "chooseEligible/0", PlantedBugs.Nothing.class),
             "anElrMemberLeadsAfterTheLastIsrMemberLostItsDisk"),
     /** A broker that lost its disk stays eligible to lead. */
     LOST_DISK_OVERLOOKED(
-            Bug.in("controller.PartitionChangeBuilder", "uncleanShutdown/1", PlantedClusterBugs.NothingLost.class),
+            Bug.in("controller.partition.PartitionChangeBuilder", "uncleanShutdown/1",
+                    PlantedClusterBugs.NothingLost.class),
             "anElrMemberLeadsAfterTheLastIsrMemberLostItsDisk"),
     /** Any replica is eligible to lead when the ISR is empty. */
-    ANYBODY_ELIGIBLE(Bug.in("controller.PartitionChangeBuilder", "isClean/1", PlantedClusterBugs.AnybodyEligible.class),
+    ANYBODY_ELIGIBLE(
+            Bug.in("controller.partition.PartitionChangeBuilder", "isClean/1",
+                    PlantedClusterBugs.AnybodyEligible.class),
             "theLastKnownLeaderLeadsAgainAfterAPowerFailure"),
     /** The replication throttle also delays in-sync replicas (KIP-73). */
     IN_SYNC_THROTTLED(Bug.in("replica.leader.PartitionLeader", "isWaitedFor/1", PlantedClusterBugs.Never.class),
@@ -66,7 +71,7 @@ enum ClusterBug {
      * An ISR proposal does not contain broker epochs, so a restarted broker joins with the fetches of its earlier
      * process (KAFKA-14139, KIP-903).
      */
-    FORMER_PROCESS_COUNTED(Bug.in("controller.AlterPartitionHandler", "members/1",
+    FORMER_PROCESS_COUNTED(Bug.in("controller.partition.AlterPartitionHandler", "members/1",
             PlantedClusterBugs.AnyProcess.class),
             "fetchesOfAFormerProcessDoNotReturnAReplicaToTheIsr");
 

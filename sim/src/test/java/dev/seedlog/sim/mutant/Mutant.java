@@ -94,7 +94,7 @@ enum Mutant {
     LOST_DISK_OVERLOOKED(ClusterBug.LOST_DISK_OVERLOOKED.bug(),
             Trait.losing(FaultKind.FAILOVER_CHAIN, 600)),
     /** A broker that lost unflushed records in a power failure is treated as if it had only been killed. */
-    LOSS_NOT_BELIEVED(Bug.in("controller.BrokerRegistrationHandler", "hasLostNothing/2",
+    LOSS_NOT_BELIEVED(Bug.in("controller.node.BrokerRegistrationHandler", "hasLostNothing/2",
             PlantedClusterBugs.LossNotBelieved.class), Trait.losing(FaultKind.FAILOVER_CHAIN, 600)),
     /** A leader returns its log end offset for an epoch that it does not have (KIP-279). */
     UNKNOWN_EPOCH_SHARED(ClusterBug.UNKNOWN_EPOCH_SHARED.bug(),

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.workload.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.sim.workload.plan.ClusterAction;
@@ -7,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The results of the operators, and the final replicas of partitions. */
 public final class ClusterWork {
@@ -15,6 +18,9 @@ public final class ClusterWork {
 
     private final KnownVoters voters = new KnownVoters();
     private boolean manyVoters;
+    private @Nullable OperatedNodes nodes;
+    private boolean isBalancing;
+    private final Map<Boolean, Long> checkedStops = new TreeMap<>();
     private final Map<ClusterAction, Long> done = new EnumMap<>(ClusterAction.class);
     private final Map<TopicPartition, ExpectedReplicas> expectedReplicas = new TreeMap<>();
 
@@ -35,6 +41,35 @@ public final class ClusterWork {
     /** The known voters of the metadata quorum. */
     public KnownVoters voters() {
         return voters;
+    }
+
+    /** Gives operators access to the nodes of a simulated run. */
+    public void operate(OperatedNodes simulated) {
+        nodes = simulated;
+    }
+
+    /** The nodes. Only a simulated run has them. */
+    public OperatedNodes nodes() {
+        return requireNonNull(nodes);
+    }
+
+    /** Whether the balancer may still move replicas, so that their final places cannot be chosen yet. */
+    public boolean isBalancing() {
+        return isBalancing;
+    }
+
+    public void setBalancing(boolean isSo) {
+        isBalancing = isSo;
+    }
+
+    /** Counts a check whether a broker can stop. */
+    public void checkedStop(boolean canStop) {
+        checkedStops.merge(canStop, 1L, Long::sum);
+    }
+
+    /** The number of those checks with this result. */
+    public long checkedStops(boolean canStop) {
+        return checkedStops.getOrDefault(canStop, 0L);
     }
 
     /** Records the number of voters. */

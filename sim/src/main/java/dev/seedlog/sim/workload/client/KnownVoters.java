@@ -56,6 +56,11 @@ public final class KnownVoters {
         certain &= known;
     }
 
+    /** The controller may remove a voter at any time from now on, because its broker is decommissioned. */
+    public void forget() {
+        certain = false;
+    }
+
     /** Whether no pending request can change the voters. */
     public boolean isSettled() {
         return certain && changes == 0;

@@ -56,6 +56,7 @@ public final class ClusterProgram implements NodeProgram {
         private QuorumActions quorum;
         @LateInit
         private FeatureActions features;
+        private boolean hasStrays = true;
         private boolean settled;
 
         private Shard(Workload workload, ClusterPlan plan, ShardEnv env, NodeControl control) {
@@ -92,7 +93,15 @@ public final class ClusterProgram implements NodeProgram {
             }
             boolean reassigns = plan.actions().contains(ClusterAction.REASSIGN)
                     || plan.actions().contains(ClusterAction.REASSIGN_THROTTLED);
-            settled = !reassigns || strays.isOver(admin().pending(), env().clock().nanoTime());
+            hasStrays = hasStrays && reassigns && !strays.isOver(admin().pending(), env().clock().nanoTime());
+            if (!hasStrays && reassigns && workload().clusterWork().isBalancing()) {
+                // The balancer waits for throttled reassignments, and would undo the final ones.
+                if (admin().pending() == 0) {
+                    throttle.liftOnce();
+                }
+                return;
+            }
+            settled = !hasStrays;
             if (settled && reassigns) {
                 workload().topicNames().forEach(topic -> placement.settle(topic, cluster().view()));
                 throttle.lift();

@@ -14,7 +14,6 @@ import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.sim.workload.plan.ClusterAction;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.wire.ErrorCode;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -41,16 +40,6 @@ final class PlacementActions {
         this.shape = shape;
     }
 
-    /** Random brokers, preferred leader first. */
-    private List<Integer> someBrokers(int count) {
-        List<Integer> left = new ArrayList<>(shape.brokers());
-        List<Integer> drawn = new ArrayList<>();
-        while (drawn.size() < count) {
-            drawn.add(left.remove(random.nextInt(left.size())));
-        }
-        return drawn;
-    }
-
     private int someCount() {
         int max = Math.min(MAX_REPLICAS, shape.brokers().size());
         return shape.minReplicas() + random.nextInt(max - shape.minReplicas() + 1);
@@ -66,7 +55,7 @@ final class PlacementActions {
      * @param then called when it has started
      */
     void reassign(TopicPartition partition, Runnable then) {
-        List<Integer> replicas = someBrokers(someCount());
+        List<Integer> replicas = shape.someBrokers(someCount(), random);
         // A broker that never started is not registered.
         admin.call(PlacementCalls.reassign(partition, replicas), expected("moving " + partition + " to " + replicas,
                 gone(partition, ErrorCode.INVALID_REPLICA_ASSIGNMENT), done -> then.run()));
@@ -131,7 +120,7 @@ final class PlacementActions {
         Uuid topicId = view.topicId(topic);
         for (int i = 0; i < view.partitionCount(topic); i++) {
             TopicPartition partition = new TopicPartition(topic, i);
-            List<Integer> replicas = someBrokers(shape.replicas());
+            List<Integer> replicas = shape.someBrokers(shape.replicas(), random);
             admin.call(PlacementCalls.reassign(partition, replicas), expected("moving " + partition + " to " + replicas
                     + " at last", gone(partition, ErrorCode.INVALID_REPLICA_ASSIGNMENT),
                     done -> workload.clusterWork().expectReplicas(partition,

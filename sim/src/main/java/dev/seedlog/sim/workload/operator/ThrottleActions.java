@@ -35,6 +35,7 @@ final class ThrottleActions {
     private final Set<String> topicsLeft = new TreeSet<>();
     private final Set<Integer> brokersLeft = new TreeSet<>();
     private boolean throttling;
+    private boolean hasLiftedOnce;
 
     ThrottleActions(Workload workload, AdminClient admin, RandomSource random, List<Integer> brokers) {
         this.workload = workload;
@@ -104,6 +105,16 @@ final class ThrottleActions {
             topicsLeft.addAll(throttledTopics);
             brokersLeft.addAll(brokers);
             liftRest();
+        }
+    }
+
+    /** Removes all throttles at the first call, and retries at later ones. */
+    void liftOnce() {
+        if (hasLiftedOnce) {
+            liftRest();
+        } else {
+            hasLiftedOnce = true;
+            lift();
         }
     }
 

@@ -2,7 +2,9 @@ package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.client.ClientSettings;
+import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataVersion;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,16 @@ public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<Clust
         public Shape {
             brokers = List.copyOf(brokers);
             controllers = new TreeMap<>(controllers);
+        }
+
+        /** Random brokers, preferred leader first. */
+        public List<Integer> someBrokers(int count, RandomSource random) {
+            List<Integer> left = new ArrayList<>(brokers);
+            List<Integer> drawn = new ArrayList<>();
+            while (drawn.size() < count) {
+                drawn.add(left.remove(random.nextInt(left.size())));
+            }
+            return drawn;
         }
     }
 

@@ -1,0 +1,51 @@
+package dev.seedlog.sim.draw;
+
+import dev.seedlog.base.config.BrokerConfigKeys;
+import dev.seedlog.env.RandomSource;
+import dev.seedlog.sim.workload.operator.BalancerProgram;
+
+/**
+ * Draws the clusters whose brokers come and go. Their settings for the balancer give them a {@link BalancerProgram}.
+ * Throttles are low and brokers count as dead after seconds, so that faults meet moves.
+ */
+public final class BalancerDraw {
+
+    static final String AUTOMATIC = BrokerConfigKeys.SEEDLOG_BALANCER_AUTO_ENABLE.name();
+
+    /** Half of the seeds have several nodes, so these are a fifth of all. */
+    private static final int BALANCED_PERCENT = 40;
+
+    private BalancerDraw() {
+    }
+
+    /** Replaces some topologies with several nodes by one that has replicas, a spare broker and the balancer. */
+    static SimTopology applyTo(SimTopology drawn, RandomSource random) {
+        if (drawn.isSole() || random.nextInt(100) >= BALANCED_PERCENT) {
+            return drawn;
+        }
+        SimTopology topology = drawn;
+        while (!hasSpareBroker(topology)) {
+            topology = SimTopology.draw(random);
+        }
+        return topology.withReplication(AUTOMATIC, pick(random, "true", "false"))
+                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_DEAD_BROKER_TIMEOUT_MS.name(),
+                        pick(random, "500", "3000", "10000"))
+                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_MAX_MOVES_PER_BROKER.name(),
+                        pick(random, "1", "2", "5"))
+                .withReplication(BrokerConfigKeys.SEEDLOG_BALANCER_THROTTLE_BYTES_PER_SECOND.name(),
+                        pick(random, "500", "5000", "500000"));
+    }
+
+    /** Whether an operator uses the balancer in this cluster. */
+    public static boolean isIn(SimTopology topology) {
+        return topology.replication().containsKey(AUTOMATIC) && hasSpareBroker(topology);
+    }
+
+    private static boolean hasSpareBroker(SimTopology topology) {
+        return topology.replicas() > 1 && topology.nodes().brokers().size() > topology.replicas();
+    }
+
+    private static String pick(RandomSource random, String... values) {
+        return values[random.nextInt(values.length)];
+    }
+}
