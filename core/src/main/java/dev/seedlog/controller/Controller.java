@@ -28,7 +28,6 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.machine.DecisionPoint;
 import dev.seedlog.machine.ReplicatedMachine;
 import dev.seedlog.metadata.BootstrapRecords;
-import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.RecordApplier;
@@ -140,7 +139,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
 
     @Override
     public void apply(MetadataRecord record, long offset) {
-        ClusterImage clusterBefore = image.cluster();
+        MetadataImage before = image;
         switch (record.type()) {
             case BEGIN_TRANSACTION -> {
                 beforeTransaction = image;
@@ -153,14 +152,13 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
                 beforeTransaction = null;
             }
             default -> {
-                MetadataImage before = image;
                 image = applier.apply(before, record, offset);
                 usage = usage.after(before, record);
             }
         }
         if (record.value() instanceof RegisterBrokerRecord registration) {
             registrationOffsets.put(registration.brokerId(), offset);
-            boolean newProcess = registration.brokerEpoch() != clusterBefore.brokerEpoch(registration.brokerId());
+            boolean newProcess = registration.brokerEpoch() != before.cluster().brokerEpoch(registration.brokerId());
             if (newProcess) {
                 sessions.begin(registration.brokerId());
             }

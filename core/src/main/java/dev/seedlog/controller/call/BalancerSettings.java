@@ -4,9 +4,13 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 
 /**
- * The dynamic settings {@code seedlog.balancer.*}.
+ * The dynamic settings of the balancer.
  *
- * @param isAutomatic {@code auto.enable}
+ * @param isAutomatic {@code seedlog.balancer.auto.enable}
+ * @param deadBrokerTimeoutMs {@code seedlog.balancer.dead.broker.timeout.ms}
+ * @param maxDiskPercent {@code seedlog.balancer.max.disk.percent}
+ * @param maxMovesPerBroker {@code seedlog.balancer.max.moves.per.broker}
+ * @param throttleBytesPerSecond {@code seedlog.balancer.throttle.bytes.per.second}
  */
 public record BalancerSettings(boolean isAutomatic, long deadBrokerTimeoutMs, int maxDiskPercent,
         int maxMovesPerBroker, long throttleBytesPerSecond) {

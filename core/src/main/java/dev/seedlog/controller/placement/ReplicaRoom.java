@@ -32,7 +32,8 @@ public final class ReplicaRoom {
 
     /**
      * The brokers for the next partition: those with room, if possible outside the administrators' reserve and on disks
-     * that are not full. If they would make the partition less safe, all brokers are returned, and the {@link MetadataBudget} names the full one.
+     * that are not full. If they would make the partition less safe, all brokers are returned, and the
+     * {@link MetadataBudget} names the full one.
      */
     List<UsableBroker> select(List<UsableBroker> all, int replicationFactor) {
         List<UsableBroker> withRoom = below(MetadataBudget::withoutReserve, all);

@@ -16,8 +16,8 @@ import java.util.List;
 record UsableBroker(int id, String rack, boolean fenced) {
 
     /**
-     * The brokers that can get new replicas, by id. Those that shut down, are being decommissioned or have only cordoned
-     * directories are excluded.
+     * The brokers that can get new replicas, by id. Those that shut down, are being decommissioned or have only
+     * cordoned directories are excluded.
      */
     static List<UsableBroker> of(MetadataImage image) {
         BalancerImage balancer = BalancerImage.of(image);

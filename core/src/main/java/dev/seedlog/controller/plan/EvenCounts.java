@@ -141,7 +141,7 @@ abstract class EvenCounts {
             return partition.replicas().contains(to);
         }
 
-        /** Prefers the partition whose clients notice least: one that {@code to} leads now, or {@code from} does not. */
+        /** Prefers a partition that {@code to} leads now, and then one that {@code from} does not lead. */
         @Override
         Comparator<PartitionModel> preference(BrokerModel from, BrokerModel to) {
             return Comparator.comparingInt(partition -> partition.image().leader() == to.id() ? 0
