@@ -60,6 +60,7 @@ public final class ScenarioBalancer {
         return outcome.message();
     }
 
+    /** Returns the status of the active controller. */
     public BalancerStatusField status() {
         return result(BalancerCalls.status());
     }
