@@ -370,7 +370,8 @@ class HardStoriesTest {
             t.producer().send(10).expectAcked(10);
             var leader = t.leaderOf("orders-0");
             var follower = t.followersOf("orders-0").get(0).loseDisk().isolateFrom(leader).start().awaitServing();
-            var added = t.node(4).isolateFrom(follower);
+            var added = t.cluster().brokers().stream().filter(node -> node != leader && node != follower).findAny()
+                    .orElseThrow().isolateFrom(follower);
             t.operator().move("orders-0", added, follower);
             t.expect(added).inSync("orders-0");
             added.powerCut().start().awaitServing();

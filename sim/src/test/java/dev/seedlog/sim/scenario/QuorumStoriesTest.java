@@ -26,9 +26,10 @@ class QuorumStoriesTest {
         try (var t = withOrders(simulated(1).brokers(3))) {
             SimulatedNode leader = t.controller();
             t.metadataLogOf(leader).damageFirstBatch().expectRepaired();
-            t.expectControllerOtherThan(leader).kill();
+            SimulatedNode killed = t.expectControllerOtherThan(leader).kill();
             // The next election needs the vote of the repaired node.
             t.expectElection();
+            t.expect(killed).fenced();
             t.topic("payments", replicas(1)).consumer().expectReadsExactly(10);
         }
     }

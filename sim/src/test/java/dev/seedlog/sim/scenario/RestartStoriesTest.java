@@ -126,8 +126,9 @@ class RestartStoriesTest {
     void aBrokerWithANewDiskIsReadyWhenItHasItsRecordsAgain() {
         try (var t = Scenario.on(threeBrokers(3)).topic("orders", minIsr(2))) {
             sendBacklog(t);
+            var wiped = t.followersOf("orders-0").get(0).loseDisk().format();
             t.operator().throttle("orders", 20);
-            var wiped = t.followersOf("orders-0").get(0).loseDisk().format().start();
+            wiped.start();
             expectReadiness(t, wiped, false);
             t.operator().liftThrottle("orders");
             awaitReady(t, wiped);
