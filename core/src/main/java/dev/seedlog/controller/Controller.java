@@ -36,7 +36,6 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
-import dev.seedlog.wire.metadata.NoOpRecord;
 import dev.seedlog.wire.metadata.RegisterBrokerRecord;
 import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import java.util.List;
@@ -228,7 +227,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         }
         DecisionBuilder<MetadataRecord> decision = new DecisionBuilder<>(at);
         if (at.nowNanos() >= nextNoOpNanos) {
-            decision.append(MetadataRecord.of(NoOpRecord.builder().build()));
+            decision.append(MetadataRecord.noOp());
             decision.change(() -> scheduleNoOp(at));
             return decision.atomic(null);
         }

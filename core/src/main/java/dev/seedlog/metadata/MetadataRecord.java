@@ -2,6 +2,7 @@ package dev.seedlog.metadata;
 
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.metadata.MetadataRecordType;
+import dev.seedlog.wire.metadata.NoOpRecord;
 
 /**
  * A record of {@code __cluster_metadata}.
@@ -23,5 +24,10 @@ public record MetadataRecord(WireMessage value, short version) {
 
     public MetadataRecordType type() {
         return MetadataRecordType.of(value);
+    }
+
+    /** A record that changes nothing. Its commit shows that the quorum works (KIP-835). */
+    public static MetadataRecord noOp() {
+        return of(NoOpRecord.builder().build());
     }
 }

@@ -21,7 +21,6 @@ import dev.seedlog.wire.message.AlterPartitionRequest.BrokerState;
 import dev.seedlog.wire.message.AlterPartitionResponse;
 import dev.seedlog.wire.message.AlterPartitionResponse.PartitionData;
 import dev.seedlog.wire.message.AlterPartitionResponse.TopicData;
-import dev.seedlog.wire.metadata.NoOpRecord;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +70,7 @@ public final class AlterPartitionHandler {
         }
         if (wantsProof && records.isEmpty()) {
             // Only a committed record proves that this controller is active.
-            records.add(MetadataRecord.of(NoOpRecord.builder().build()));
+            records.add(MetadataRecord.noOp());
         }
         return Decision.splittable(records, AlterPartitionResponse.builder().topics(results).build());
     }

@@ -54,7 +54,9 @@ class DynamicBrokerConfigsTest extends SingleNodeTest {
                 ours.put(key.name(), key.updateMode().name().toLowerCase(Locale.ROOT).replace('_', '-'));
             }
         }
-        // Kafka does not have this key.
+        // Kafka does not have these keys.
+        ours.entrySet().removeIf(key -> key.getKey().startsWith("seedlog.balancer.")
+                && key.getValue().equals("cluster-wide"));
         assertEquals("cluster-wide", ours.remove("seedlog.remote.storage.adopt"));
         assertEquals(new TreeMap<>(DynamicBrokerConfig.dynamicConfigUpdateModes()), ours);
     }
