@@ -240,7 +240,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
                 if (topic != null) {
                     topic.partitions().forEach(this::configure);
                 }
-            } else if (changed.type() == ConfigResource.BROKER) {
+            } else if (changed.equals(ConfigResource.ALL_BROKERS) || changed.equals(ConfigResource.broker(brokerId))) {
                 all().forEach(this::configure);
             }
         }
