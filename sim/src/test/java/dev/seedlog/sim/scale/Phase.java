@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** One change of a {@link LargeCluster}: the replicas that the balancer copies for it, beside the fewest that must move. */
+/** One change of a {@link LargeCluster}: the replicas that the balancer copies, beside the fewest that must move. */
 final class Phase {
 
-    static final String HEAD =
-            """
-                    | phase | brokers | replicas moved | minimum | kB moved | kB for equal shares | replicas of a broker | virtual s |
-                    |---|--:|--:|--:|--:|--:|--:|--:|""";
+    static final String HEAD = "| phase | brokers | replicas moved | minimum | kB moved | kB for equal shares"
+            + " | replicas of a broker | virtual s |\n|---|--:|--:|--:|--:|--:|--:|--:|";
 
     /** The balancer may copy a quarter more than it must, and one in a hundred replicas for evenness. */
     private static final double MAX_EXCESS = 1.25;
