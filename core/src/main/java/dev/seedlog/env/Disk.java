@@ -65,6 +65,9 @@ public interface Disk {
     /** The size of the directory's file system. */
     long totalBytes(String directory);
 
+    /** An id of the directory's file system. Directories with the same id share their space. */
+    String fileSystemId(String directory);
+
     /**
      * An id of the machine's current boot. While it is the same, unflushed writes can still be read.
      *

@@ -3,12 +3,15 @@ package dev.seedlog.node;
 import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.replica.LogDirectories;
 import dev.seedlog.replica.Replicas;
 import dev.seedlog.server.shard.ShardMailbox;
 import dev.seedlog.wire.extension.DiskUsageField;
 import dev.seedlog.wire.extension.LogSizesField;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Measures a broker's disks for each heartbeat, and collects the sizes of all shards' logs when they are asked for. */
@@ -36,12 +39,20 @@ final class StorageReporter {
                         .toList());
     }
 
-    /** The sum of the online directories. One that cannot be measured is left out. */
+    /**
+     * The sum of the file systems that can take new replicas, or of all if each directory is cordoned. A directory that
+     * is offline or cannot be measured is left out.
+     */
     DiskUsageField diskUsage() {
+        LogDirectories directories = replicas.directories();
+        List<LogStore> online = directories.all().stream()
+                .filter(each -> each.health().isOnline() && each.space().totalBytes() > 0).toList();
+        List<LogStore> open = online.stream().filter(each -> !directories.isCordoned(each)).toList();
+        Set<String> fileSystems = new TreeSet<>();
         long totalBytes = 0;
         long usedBytes = 0;
-        for (LogStore directory : replicas.directories().all()) {
-            if (directory.health().isOnline() && directory.space().totalBytes() > 0) {
+        for (LogStore directory : open.isEmpty() ? online : open) {
+            if (fileSystems.add(directory.space().fileSystemId())) {
                 totalBytes += directory.space().totalBytes();
                 usedBytes += directory.space().totalBytes() - directory.space().freeBytes();
             }

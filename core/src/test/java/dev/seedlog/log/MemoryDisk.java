@@ -301,6 +301,11 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
+    public String fileSystemId(String directory) {
+        return "/";
+    }
+
+    @Override
     public String bootId() {
         return bootIdKnown ? "boot " + boots : "";
     }

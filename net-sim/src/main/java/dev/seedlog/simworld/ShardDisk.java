@@ -174,6 +174,12 @@ final class ShardDisk implements Disk {
         return disk.capacityBytes();
     }
 
+    /** A machine has one file system. */
+    @Override
+    public String fileSystemId(String directory) {
+        return "/";
+    }
+
     @Override
     public String bootId() {
         SimMachine machine = io.process().machine();

@@ -143,6 +143,11 @@ public final class ReclaimingDisk implements Disk {
     }
 
     @Override
+    public String fileSystemId(String directory) {
+        return disk.fileSystemId(directory);
+    }
+
+    @Override
     public String bootId() {
         return disk.bootId();
     }

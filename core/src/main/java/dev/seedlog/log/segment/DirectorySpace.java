@@ -160,6 +160,11 @@ public final class DirectorySpace {
         return totalBytes;
     }
 
+    /** See {@link Disk#fileSystemId}. */
+    public String fileSystemId() {
+        return disk.fileSystemId(directory());
+    }
+
     /** An estimate of the free space. */
     public long freeBytes() {
         return freeBytes;

@@ -184,6 +184,16 @@ public abstract class DiskContract extends WorldTest {
     }
 
     @Test
+    void aDirectoryIsOnTheFileSystemOfItsParent() {
+        String child = directory + "/child";
+        String id = on(shard, env -> env.disk().fileSystemId(directory));
+        assertEquals(id, on(shard, env -> {
+            env.disk().createDirectories(child);
+            return env.disk().fileSystemId(child);
+        }));
+    }
+
+    @Test
     void allProcessesOfOneBootHaveTheSameBootId() {
         String id = on(shard, env -> env.disk().bootId());
         Script other = startScript(node.sibling());

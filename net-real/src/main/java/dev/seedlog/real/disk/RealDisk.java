@@ -180,6 +180,17 @@ public final class RealDisk implements Disk {
         return space(directory, File::getTotalSpace);
     }
 
+    /** The number of the device. A platform without such numbers has drives, which the roots of paths name. */
+    @Override
+    public String fileSystemId(String directory) {
+        Path path = pathOf(directory).toAbsolutePath();
+        try {
+            return String.valueOf(Files.getAttribute(path, "unix:dev"));
+        } catch (IOException | UnsupportedOperationException e) {
+            return String.valueOf(path.getRoot());
+        }
+    }
+
     private long space(String directory, ToLongFunction<File> kind) {
         File at = pathOf(directory).toFile();
         long bytes = kind.applyAsLong(at);

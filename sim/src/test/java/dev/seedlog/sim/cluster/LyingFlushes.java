@@ -82,6 +82,11 @@ public final class LyingFlushes implements NodeProgram {
         }
 
         @Override
+        public String fileSystemId(String directory) {
+            return disk.fileSystemId(directory);
+        }
+
+        @Override
         public String bootId() {
             return disk.bootId();
         }

@@ -12,6 +12,7 @@ import static dev.seedlog.sim.scenario.BalancerStoriesTest.on;
 import static dev.seedlog.sim.scenario.BalancerStoriesTest.throttles;
 import static dev.seedlog.sim.scenario.BalancerStoriesTest.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.BalancerCalls;
@@ -113,6 +114,21 @@ class StuckMovesTest {
             expectRemoved(t, 2);
             disk.faults().clear();
             t.node(3).restart();
+        }
+    }
+
+    @Test
+    void twoDirectoriesOnOneFileSystemHaveItsRoomOnce() {
+        var cluster = brokers(8, 2).config("seedlog.balancer.max.disk.percent", "50")
+                .nodeConfig(3, "log.dirs", "/data,/other");
+        try (var t = fill(on(Scenario.on(cluster), "orders", 2), "orders")) {
+            long sizeBytes = t.balancer().plan(move("orders", 3)).copiedBytes();
+            t.node(3).disk().setCapacity(2L << 30);
+            t.node(3).disk().fillUpTo((1L << 30) + sizeBytes * 3 / 4);
+
+            String rejection = t.runFor(4_000).balancer()
+                    .rejection(BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, 2));
+            assertTrue(rejection.contains("no suitable broker has room"), rejection);
         }
     }
 
