@@ -32,8 +32,9 @@ public record BalancerImage(TreePMap<String, String> entries) {
 
     private static final String BALANCE = "balance";
     private static final String BALANCED_BROKERS = "balanced.brokers";
-    /** These two are followed by a broker id. */
+    /** These three are followed by a broker id. */
     private static final String DECOMMISSION = "decommission.";
+    private static final String KEEP_VOTER = "keep.voter.";
     private static final String MAINTENANCE = "maintenance.";
     /** Followed by a topic id. */
     private static final String REPLICATION_FACTOR = "replication.factor.";
@@ -128,8 +129,17 @@ public record BalancerImage(TreePMap<String, String> entries) {
         return with(DECOMMISSION + brokerId, isForced ? FORCED : REQUESTED);
     }
 
+    /** Whether the broker's node is to stay a voter after its decommission. */
+    public boolean keepsVoter(int brokerId) {
+        return entries.containsKey(KEEP_VOTER + brokerId);
+    }
+
+    public BalancerImage withKeptVoter(int brokerId) {
+        return with(KEEP_VOTER + brokerId, REQUESTED);
+    }
+
     public BalancerImage withoutDecommission(int brokerId) {
-        return with(DECOMMISSION + brokerId, null);
+        return with(DECOMMISSION + brokerId, null).with(KEEP_VOTER + brokerId, null);
     }
 
     /** The replication factors that topics are to get, by topic id. */

@@ -31,23 +31,29 @@ public final class BalancerCalls {
 
     /** A request without further values: BALANCE or CANCEL. */
     public static BalancerRequestField of(BalancerAction action) {
-        return ofBroker(action, NONE, false);
+        return ofBroker(action, NONE);
     }
 
     /** A request about a decommission or a maintenance. */
-    public static BalancerRequestField ofBroker(BalancerAction action, int brokerId, boolean isForced) {
-        return new BalancerRequestField(action.name(), false, isForced, brokerId, NONE, NONE, IntList.empty(), "");
+    public static BalancerRequestField ofBroker(BalancerAction action, int brokerId) {
+        return new BalancerRequestField(action.name(), false, false, false, brokerId, NONE, NONE, IntList.empty(), "");
+    }
+
+    /** See {@link BalancerAction#DECOMMISSION}. */
+    public static BalancerRequestField ofDecommission(int brokerId, boolean isForced, boolean keepsVoter) {
+        return new BalancerRequestField(BalancerAction.DECOMMISSION.name(), false, isForced, keepsVoter, brokerId, NONE,
+                NONE, IntList.empty(), "");
     }
 
     public static BalancerRequestField ofReplicationFactor(String topic, int factor) {
-        return new BalancerRequestField(BalancerAction.CHANGE_REPLICATION_FACTOR.name(), false, false, NONE, NONE,
-                factor, IntList.empty(), topic);
+        return new BalancerRequestField(BalancerAction.CHANGE_REPLICATION_FACTOR.name(), false, false, false, NONE,
+                NONE, factor, IntList.empty(), topic);
     }
 
     /** @param replicas the preferred leader first */
     public static BalancerRequestField ofMove(TopicPartition partition, List<Integer> replicas) {
-        return new BalancerRequestField(BalancerAction.MOVE_PARTITION.name(), false, false, NONE, partition.partition(),
-                NONE, IntList.copyOf(replicas), partition.topic());
+        return new BalancerRequestField(BalancerAction.MOVE_PARTITION.name(), false, false, false, NONE,
+                partition.partition(), NONE, IntList.copyOf(replicas), partition.topic());
     }
 
     /** Returns the plan of a request, and changes nothing. */
@@ -57,8 +63,9 @@ public final class BalancerCalls {
 
     /** Returns the plan when the controller has recorded the request's goal. The moves follow. */
     public static AdminCall<BalancerPlanField> execute(BalancerRequestField request) {
-        return submit(new BalancerRequestField(request.action(), true, request.isForced(), request.brokerId(),
-                request.partition(), request.replicationFactor(), request.replicas(), request.topic()));
+        return submit(new BalancerRequestField(request.action(), true, request.isForced(), request.keepsVoter(),
+                request.brokerId(), request.partition(), request.replicationFactor(), request.replicas(),
+                request.topic()));
     }
 
     private static AdminCall<BalancerPlanField> submit(BalancerRequestField field) {

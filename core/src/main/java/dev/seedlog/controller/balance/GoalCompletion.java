@@ -74,19 +74,30 @@ final class GoalCompletion {
         }
         state = state.withMaintenance(id, false);
         Voters voters = survey.controller().voters();
-        if (!isRemovableVoter(voters, id)) {
+        if (!isRemovableVoter(survey, id)) {
             state = state.withoutDecommission(id);
         } else {
             decision.whenCommitted(() -> {
-                if (isRemovableVoter(voters, id) && hasMajorityWithout(voters, id)) {
+                if (isRemovableVoter(survey, id) && hasMajorityWithout(voters, id)) {
                     voters.remove(id);
                 }
             });
         }
     }
 
-    static boolean isRemovableVoter(Voters voters, int id) {
-        return voters.isDynamic() && voters.ids().contains(id) && voters.ids().size() > 1;
+    static boolean isRemovableVoter(ClusterSurvey survey, int id) {
+        return survey.controller().voters().ids().contains(id) && whyVoterStays(survey, id) == null;
+    }
+
+    /** The reason for which a decommission leaves a voter in the quorum; null if there is none. */
+    static @Nullable String whyVoterStays(ClusterSurvey survey, int id) {
+        Voters voters = survey.controller().voters();
+        if (!voters.isDynamic()) {
+            return "the quorum is static";
+        } else if (voters.ids().size() == 1) {
+            return "it is the only one";
+        }
+        return survey.state().keepsVoter(id) ? "that was requested" : null;
     }
 
     /** Whether the other voters could commit by themselves. */

@@ -70,7 +70,7 @@ final class GoalRequest {
             case CANCEL -> withoutTopicGoals(state).withBalanceRequested(false);
             case DECOMMISSION -> {
                 requireBroker(controller, state);
-                yield withDecommission(image, state);
+                yield withDecommission(image, field.keepsVoter() ? state.withKeptVoter(id) : state);
             }
             case CANCEL_DECOMMISSION -> {
                 requireBroker(controller, state);
@@ -239,10 +239,11 @@ final class GoalRequest {
         Voters voters = survey.controller().voters();
         int id = field.brokerId();
         if (action == BalancerAction.DECOMMISSION && voters.ids().contains(id)) {
-            notes.add(GoalCompletion.isRemovableVoter(voters, id)
-                    ? "Node " + id + " is a voter too, and leaves the quorum last."
-                    : "Node " + id + " stays a voter, because " + (voters.isDynamic() ? "it is the only one"
-                            : "the quorum is static") + ". Keep it running, with process.roles=controller.");
+            String keptBecause = GoalCompletion.whyVoterStays(survey, id);
+            notes.add(keptBecause == null
+                    ? "Node " + id + " is a voter too, and leaves the quorum last, unless you add --keep-voter."
+                    : "Node " + id + " stays a voter, because " + keptBecause
+                            + ". Keep it running, with process.roles=controller.");
         }
         return notes;
     }

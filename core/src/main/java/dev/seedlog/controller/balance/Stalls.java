@@ -45,7 +45,7 @@ final class Stalls {
         }
         Voters voters = survey.controller().voters();
         for (int id : survey.state().decommissioning()) {
-            if (!survey.hasReplicas(id) && GoalCompletion.isRemovableVoter(voters, id)
+            if (!survey.hasReplicas(id) && GoalCompletion.isRemovableVoter(survey, id)
                     && !GoalCompletion.hasMajorityWithout(voters, id)) {
                 add("broker " + id, "stays a voter until a majority of the others has caught up; behind are "
                         + voters.lagging().stream().filter(voter -> voter != id).toList());

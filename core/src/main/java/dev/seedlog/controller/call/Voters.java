@@ -20,8 +20,8 @@ public interface Voters {
         return List.of();
     }
 
-    /** Asks the quorum to remove a voter. The request may fail without notice, and can be repeated. */
+    /** Asks the quorum to remove a voter. The request can be repeated, and may fail without notice. */
     default void remove(int nodeId) {
-        throw new UnsupportedOperationException("the quorum is static");
+        // A static quorum keeps its voters.
     }
 }

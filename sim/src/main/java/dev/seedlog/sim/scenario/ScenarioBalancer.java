@@ -37,7 +37,7 @@ public final class ScenarioBalancer {
 
     /** Sends a request about a broker that must be accepted. */
     public ScenarioBalancer execute(BalancerAction action, SimulatedNode node) {
-        return execute(BalancerCalls.ofBroker(action, node.id(), false));
+        return execute(BalancerCalls.ofBroker(action, node.id()));
     }
 
     /** Sends a request that must be accepted. */

@@ -55,7 +55,7 @@ public final class Scale {
         List<SimulatedNode> last = survivors.stream().filter(first::contains).toList();
         List<SimulatedNode> leaving = all.stream().filter(node -> !last.contains(node)).toList();
         Phase.run("the new and the dead brokers are decommissioned", large, last, () -> leaving.forEach(
-                node -> large.submit(BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, node.id(), false))));
+                node -> large.submit(BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, node.id()))));
         leaving.stream().filter(SimulatedNode::isRunning).forEach(SimulatedNode::stop);
         assertEquals(last.size(), large.cluster().metadata().cluster().brokers().size(), "registered brokers");
 

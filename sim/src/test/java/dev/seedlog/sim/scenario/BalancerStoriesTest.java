@@ -119,7 +119,7 @@ class BalancerStoriesTest {
     }
 
     private static BalancerRequestField removal(int id) {
-        return BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, id, false);
+        return BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, id);
     }
 
     private static double metric(Scenario t, String name) {
@@ -266,7 +266,7 @@ class BalancerStoriesTest {
             assertEquals("Partition sole-0 cannot leave broker 2, because it has no leader to copy from; --force moves"
                     + " the others meanwhile.", t.balancer().rejection(removal(2)));
 
-            t.balancer().execute(BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, 2, true))
+            t.balancer().execute(BalancerCalls.ofDecommission(2, true, false))
                     .expectStall("sole-0 cannot leave broker 2");
             assertEquals(List.of(1L, 1L, 1L), replicaCounts(t.runFor(20_000)));
 
@@ -390,7 +390,7 @@ class BalancerStoriesTest {
             t.runFor(10_000).voters().expect(t.node(1), t.node(2), t.node(3));
             assertFalse(isRegistered(t, 1));
             assertEquals(List.of("Broker 1 is unregistered already, and joins again only when it is restarted."),
-                    t.balancer().plan(BalancerCalls.ofBroker(BalancerAction.CANCEL_DECOMMISSION, 1, false)).notes());
+                    t.balancer().plan(BalancerCalls.ofBroker(BalancerAction.CANCEL_DECOMMISSION, 1)).notes());
 
             t.node(3).start();
             t.balancer().expectRest();
@@ -399,6 +399,20 @@ class BalancerStoriesTest {
             long stopNanos = t.cluster().nowNanos();
             t.node(1).stop();
             assertTrue(t.cluster().nowNanos() - stopNanos < Nanos.ofSeconds(2), "it waits for no controller");
+        }
+    }
+
+    @Test
+    void aNodeCanStayAVoterWithoutItsBroker() {
+        var cluster = simulated(16).brokers(3).dynamicVoters().config("controller.quorum.auto.join.enable", "true");
+        try (var t = Scenario.on(cluster)) {
+            t.runFor(5_000).voters().expect(t.node(1), t.node(2), t.node(3));
+            fill(on(t, "orders", 1), "orders").balancer().execute(BalancerCalls.ofDecommission(1, false, true))
+                    .expectRest();
+
+            assertFalse(isRegistered(t, 1));
+            t.runFor(10_000).voters().expect(t.node(1), t.node(2), t.node(3));
+            t.node(1).stop();
         }
     }
 

@@ -6,7 +6,10 @@ public enum BalancerAction {
     BALANCE,
     /** Ends a balance, and all changes of topics and partitions. Decommissions continue. */
     CANCEL,
-    /** Moves all replicas off {@code brokerId}, and unregisters it. {@code isForced} accepts obstacles. */
+    /**
+     * Moves all replicas off {@code brokerId}, and unregisters it. {@code isForced} accepts obstacles. With {@code
+     * keepsVoter} its node stays in the quorum.
+     */
     DECOMMISSION,
     /** Lets {@code brokerId} keep the replicas that it still has. */
     CANCEL_DECOMMISSION,

@@ -27,7 +27,11 @@ public final class BrokerDecommission extends PlannedCommand {
             + " rack. No replica goes before its successor is in sync.")
     private boolean force;
 
-    @Option(names = "--cancel", order = 5, description = "Ends a decommission. The broker keeps the replicas that it"
+    @Option(names = "--keep-voter", order = 5, description = "Leaves the node in the quorum, so that it can continue"
+            + " as a controller without a broker.")
+    private boolean keepVoter;
+
+    @Option(names = "--cancel", order = 6, description = "Ends a decommission. The broker keeps the replicas that it"
             + " still has.")
     private boolean cancel;
 
@@ -46,12 +50,12 @@ public final class BrokerDecommission extends PlannedCommand {
     }
 
     private BalancerRequestField cancellation() {
-        return BalancerCalls.ofBroker(BalancerAction.CANCEL_DECOMMISSION, brokerId, false);
+        return BalancerCalls.ofBroker(BalancerAction.CANCEL_DECOMMISSION, brokerId);
     }
 
     @Override
     BalancerRequestField request() {
-        return BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, brokerId, force);
+        return BalancerCalls.ofDecommission(brokerId, force, keepVoter);
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class BrokerMaintenance extends ClientCommand {
     protected void run(ClientSession session) {
         BalancerPlanField result = session.call((end ? "end" : "begin") + " the maintenance of broker " + brokerId,
                 BalancerCalls.execute(BalancerCalls.ofBroker(
-                        end ? BalancerAction.END_MAINTENANCE : BalancerAction.BEGIN_MAINTENANCE, brokerId, false)));
+                        end ? BalancerAction.END_MAINTENANCE : BalancerAction.BEGIN_MAINTENANCE, brokerId)));
         print(new Report().field("BROKER", brokerId).field("IN MAINTENANCE", !end)
                 .field("LEADERSHIPS MOVED", result.moveCount()).sentences("NOTES", result.notes()));
     }

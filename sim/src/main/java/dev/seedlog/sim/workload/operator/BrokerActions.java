@@ -47,14 +47,15 @@ final class BrokerActions {
         this.nodes = workload.clusterWork().nodes();
     }
 
-    /** Decommissions a broker, after it has lowered the replication factors that need all brokers. */
+    /**
+     * Decommissions a broker, after it has lowered the replication factors that need all brokers. Its node stays a
+     * voter if the quorum cannot spare one.
+     */
     void decommission(int id, boolean isForced) {
-        if (shape.controllers().containsKey(id)) {
-            KnownVoters voters = workload.clusterWork().voters();
-            if (shape.minVoters() > 1 || voters.hasLost()) {
-                // The quorum cannot spare a voter.
-                return;
-            }
+        KnownVoters voters = workload.clusterWork().voters();
+        boolean isVoter = shape.controllers().containsKey(id);
+        boolean keepsVoter = isVoter && (shape.minVoters() > 1 || voters.hasLost());
+        if (isVoter && !keepsVoter) {
             voters.forget();
         }
         for (TopicImage topic : nodes.metadata().topics().byId().values()) {
@@ -62,11 +63,11 @@ final class BrokerActions {
                 goals.submit(BalancerCalls.ofReplicationFactor(topic.name(), shape.replicas()));
             }
         }
-        submit(BalancerAction.DECOMMISSION, id, isForced);
+        goals.submit(BalancerCalls.ofDecommission(id, isForced, keepsVoter));
     }
 
     void cancelDecommissions() {
-        balancer().decommissioning().forEach(id -> submit(BalancerAction.CANCEL_DECOMMISSION, id, false));
+        balancer().decommissioning().forEach(id -> submit(BalancerAction.CANCEL_DECOMMISSION, id));
     }
 
     /** Restarts the brokers whose decommission is complete. */
@@ -84,8 +85,7 @@ final class BrokerActions {
 
     /** Begins or ends the maintenance of a broker. Several may be in maintenance, or all. */
     void switchMaintenance(int id) {
-        submit(balancer().isInMaintenance(id) ? BalancerAction.END_MAINTENANCE : BalancerAction.BEGIN_MAINTENANCE, id,
-                false);
+        submit(balancer().isInMaintenance(id) ? BalancerAction.END_MAINTENANCE : BalancerAction.BEGIN_MAINTENANCE, id);
     }
 
     /** Restarts a broker if {@code seedlog broker can-stop} would allow it. */
@@ -118,7 +118,7 @@ final class BrokerActions {
             BrokerImage leaving = image.cluster().broker(id);
             if (leaving != null && !state.isForced(id)
                     && staying.stream().noneMatch(other -> Objects.equals(other.rack(), leaving.rack()))) {
-                submit(BalancerAction.DECOMMISSION, id, true);
+                goals.submit(BalancerCalls.ofDecommission(id, true, state.keepsVoter(id)));
             }
         }
     }
@@ -131,7 +131,7 @@ final class BrokerActions {
         return BalancerImage.of(nodes.metadata());
     }
 
-    private void submit(BalancerAction action, int id, boolean isForced) {
-        goals.submit(BalancerCalls.ofBroker(action, id, isForced));
+    private void submit(BalancerAction action, int id) {
+        goals.submit(BalancerCalls.ofBroker(action, id));
     }
 }
