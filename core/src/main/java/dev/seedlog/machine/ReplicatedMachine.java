@@ -1,7 +1,12 @@
 package dev.seedlog.machine;
 
 import org.jspecify.annotations.Nullable;
-/** State that is derived from a log. Only records change it, both new and replayed ones. */
+
+/**
+ * The state of a controller or a coordinator. Its durable part is derived from the records of a log, so a new leader
+ * rebuilds it by replay. Its volatile part, such as sessions and timers, is in no record. {@link Decision#changes()}
+ * update that part, and it is lost with the leadership.
+ */
 public interface ReplicatedMachine<T> {
 
     /** No deadline. */
