@@ -1,0 +1,75 @@
+package dev.seedlog.specs.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each relative link of each document leads somewhere, and the index of the decisions is complete. */
+class DocumentsAreLinkedTest {
+
+    private static final Path INDEX = Project.ROOT.resolve("specs/decisions/README.md");
+    /** These folders are not committed. The build and running nodes change them during the test. */
+    private static final Set<String> SKIPPED = Set.of(".git", "target", "data", "node_modules");
+
+    @Test
+    void eachRelativeLinkAndAnchorResolves() throws IOException {
+        List<Path> documents = documentsIn(Project.ROOT);
+        assertTrue(documents.contains(INDEX), documents::toString);
+        List<String> broken = new ArrayList<>();
+        for (Path document : documents) {
+            for (String link : MarkdownFile.read(document).brokenLinks()) {
+                broken.add(Project.ROOT.relativize(document) + ": " + link);
+            }
+        }
+        assertEquals(List.of(), broken, "links to a file or a heading that does not exist");
+    }
+
+    @Test
+    void theIndexListsEachDecisionOnce() throws IOException {
+        List<String> listed = MarkdownFile.read(INDEX).relativeLinks();
+        List<String> wrong = documentsIn(INDEX.getParent()).stream().filter(file -> !file.equals(INDEX))
+                .map(file -> file.getFileName().toString()).filter(name -> Collections.frequency(listed, name) != 1)
+                .toList();
+        assertEquals(List.of(), wrong, "decisions that specs/decisions/README.md does not list exactly once");
+    }
+
+    @Test
+    void aLinkIsBrokenIfItsFileOrHeadingIsMissing(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("other.md"), "# An operator's `slip`\n## Twice\n## Twice\n```\n# code\n```\n");
+        Path page = Files.writeString(folder.resolve("page.md"), """
+                # Page
+                [a](other.md#an-operators-slip) [`b`](other.md#twice-1) [c](#page) [d](https://example.com/gone.md)
+                [e](gone.md) ![f](gone.png) [g](other.md#code) [h](#twice) `[i](code.md)`
+
+                [j]: gone-too.md
+                """);
+        assertEquals(List.of("gone.md", "gone.png", "other.md#code", "#twice", "gone-too.md"),
+                MarkdownFile.read(page).brokenLinks());
+    }
+
+    private static List<Path> documentsIn(Path folder) throws IOException {
+        List<Path> documents = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.sorted().toList()) {
+                if (MarkdownFile.isMarkdown(entry)) {
+                    documents.add(entry);
+                } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                        && !SKIPPED.contains(entry.getFileName().toString())) {
+                    documents.addAll(documentsIn(entry));
+                }
+            }
+        }
+        return documents;
+    }
+}
