@@ -80,8 +80,6 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     private long nextNoOpNanos = NEVER;
 
     /**
-     * Creates a controller without state.
-     *
      * @param random for topic ids and replica placement
      * @param bootstrap the records of {@code bootstrap.checkpoint}, for an empty log
      */

@@ -18,8 +18,6 @@ final class CoordinatorLoader<T> {
     private final LoadBuffer buffer = new LoadBuffer();
 
     /**
-     * Creates the loader.
-     *
      * @param loadBytes {@code offsets.load.buffer.size} or {@code transaction.state.log.load.buffer.size}
      */
     CoordinatorLoader(RecordCodec<T> codec, Codecs codecs, int loadBytes) {

@@ -36,7 +36,7 @@ final class CoordinatorLog<T> implements MachineLog<T> {
     private final CommitTimes commits;
 
     /**
-     * Creates it for the current epoch.
+     * The log is bound to the current leader epoch.
      *
      * @param compression {@code offsets.topic.compression.codec} for groups
      * @param commitTimes receives the time from the append to the commit

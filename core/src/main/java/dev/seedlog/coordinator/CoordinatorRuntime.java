@@ -55,8 +55,6 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     private @Nullable UserBudget budget;
 
     /**
-     * Creates it without partitions.
-     *
      * @param topic the internal topic
      * @param metadata returns the latest metadata
      * @param machines creates an empty machine

@@ -31,7 +31,7 @@ public final class DiskException extends RuntimeException {
     private final Kind kind;
     private final String path;
 
-    /** Creates an exception. The message names the failed operation. */
+    /** The message names the failed operation. */
     public DiskException(Kind kind, String path, String message, @Nullable Throwable cause) {
         super(message + ": " + path + " (" + kind + ")", cause);
         this.kind = kind;

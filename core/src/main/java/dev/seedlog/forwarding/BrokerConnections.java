@@ -42,8 +42,6 @@ public final class BrokerConnections implements BrokerRequests {
     private boolean closed;
 
     /**
-     * Creates it without connections.
-     *
      * @param brokerId this broker
      * @param listener {@code inter.broker.listener.name}
      */

@@ -57,8 +57,6 @@ public final class ClusterIdLookup {
     private boolean ended;
 
     /**
-     * Creates it without sending requests.
-     *
      * @param servers the addresses of controllers, at least one
      * @param onFound receives the cluster id, once, in a later turn
      */

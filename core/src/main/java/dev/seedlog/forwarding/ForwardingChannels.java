@@ -23,8 +23,6 @@ final class ForwardingChannels implements ControllerGateway {
     private boolean closed;
 
     /**
-     * Creates it without channels.
-     *
      * @param factory creates a channel by its number
      */
     ForwardingChannels(IntFunction<ControllerChannel> factory) {

@@ -20,7 +20,7 @@ public final class GroupStore {
     private final EntrySizes sizes;
     private long appliedEndOffset;
 
-    /** Creates it without groups. Each change is counted in {@code sizes}. */
+    /** Each change is counted in {@code sizes}. */
     public GroupStore(EntrySizes sizes) {
         this.sizes = sizes;
     }

@@ -10,7 +10,7 @@ public final class NameFilter {
 
     private final Set<String> names = new TreeSet<>();
 
-    /** Creates the filter. An empty one accepts all names. */
+    /** An empty list accepts all names. */
     public NameFilter(List<String> wanted) {
         wanted.forEach(name -> names.add(name.toLowerCase(Locale.ROOT)));
     }

@@ -56,7 +56,7 @@ final class LogTruncation {
     /** The damage that the pending truncation has met. */
     private @Nullable CorruptFileException obstacle;
 
-    /** Creates it without a truncation. {@code onTruncated} is called when one is durable. */
+    /** {@code onTruncated} is called when one is durable. */
     LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, Retention retention, Runnable onTruncated) {
         this.log = log;
         this.flushes = flushes;

@@ -40,8 +40,6 @@ final class SetAsideFiles {
     private long seenChanges = -1;
 
     /**
-     * Creates it without files.
-     *
      * @param maxBytes the limit for refetched files
      * @param onDiskDone called when the disk operations of a check have ended
      */

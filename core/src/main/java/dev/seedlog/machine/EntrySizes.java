@@ -27,7 +27,6 @@ public final class EntrySizes {
         private @Nullable String user;
     }
 
-    /** Creates it without entries. */
     public EntrySizes(UserBudget budget) {
         this.budget = budget;
     }

@@ -41,8 +41,6 @@ public final class UserBudget {
     private int partitions;
 
     /**
-     * Creates it without partitions.
-     *
      * @param share has the limit that each partition adds
      * @param totalBytes the setting, which is the sum of the shares of all partitions
      */

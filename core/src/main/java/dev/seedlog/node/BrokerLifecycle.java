@@ -109,8 +109,6 @@ public final class BrokerLifecycle {
     private @Nullable String lastProblem;
 
     /**
-     * Creates it without registering.
-     *
      * @param appliedOffset the offset of the last metadata record that this broker has applied
      * @param registration returns the current content of the registration
      */

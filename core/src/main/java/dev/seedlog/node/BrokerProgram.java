@@ -18,8 +18,6 @@ public final class BrokerProgram implements NodeProgram {
     private final QuorumObserver observer;
 
     /**
-     * Creates the program of a node.
-     *
      * @param config the configuration
      * @param codecs the implementations of compression codecs
      */

@@ -53,8 +53,6 @@ public final class BrokerWatches {
     private boolean stopped;
 
     /**
-     * Creates it without watches.
-     *
      * @param nodeId this node, whose own broker is not watched
      * @param listener the preferred listener of brokers; the default is their first
      */

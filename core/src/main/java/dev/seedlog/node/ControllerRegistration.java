@@ -41,7 +41,7 @@ public final class ControllerRegistration {
     private boolean asking;
     private boolean stopped;
 
-    /** Creates it without registering before the first metadata. */
+    /** The registration begins with the first metadata. */
     public ControllerRegistration(ShardEnv env, ControllerGateway active, NodeConfig config, Endpoints endpoints) {
         this.active = active;
         this.retry = env.timers().create("controller registration", this::ask);

@@ -22,8 +22,6 @@ public final class FormatProgram implements NodeProgram {
     private final FormatOptions options;
 
     /**
-     * Creates the program.
-     *
      * @throws ConfigException if the options contradict the configuration
      */
     public FormatProgram(NodeConfig config, CodecInstances codecs, FormatOptions options) {

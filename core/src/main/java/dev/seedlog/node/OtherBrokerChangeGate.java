@@ -38,8 +38,6 @@ final class OtherBrokerChangeGate implements ControllerGateway {
     }
 
     /**
-     * Creates the gate.
-     *
      * @param receiver the broker that receives the requests; null on a controller listener
      */
     OtherBrokerChangeGate(ControllerGateway controller, MetadataView metadata, @Nullable ConfigResource receiver) {

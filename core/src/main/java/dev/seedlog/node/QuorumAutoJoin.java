@@ -45,8 +45,6 @@ final class QuorumAutoJoin {
     private boolean isStopped;
 
     /**
-     * Creates it without starting it.
-     *
      * @param directoryId the id of this node's metadata directory
      */
     QuorumAutoJoin(ShardEnv env, MetadataQuorum quorum, ControllerGateway leader, QuorumSettings settings,

@@ -39,8 +39,6 @@ public final class RecoverProgram implements NodeProgram {
     private final Consumer<String> out;
 
     /**
-     * Creates the program.
-     *
      * @param out receives the lines for the operator, on the first shard
      */
     public RecoverProgram(NodeConfig config, CodecInstances instances, RecoverOptions options, Consumer<String> out) {

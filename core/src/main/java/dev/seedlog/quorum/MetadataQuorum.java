@@ -57,8 +57,6 @@ public final class MetadataQuorum implements ControllerLocation {
     }
 
     /**
-     * Creates it without starting, and without a controller.
-     *
      * @param directory the metadata log directory, which is open
      */
     public MetadataQuorum(ShardEnv env, LogDirectory directory, QuorumSettings settings, Codecs codecs,

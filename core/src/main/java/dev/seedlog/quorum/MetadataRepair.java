@@ -53,8 +53,6 @@ final class MetadataRepair {
     private final Function<Runnable, DiskDone> afterDisk;
 
     /**
-     * Creates it without changing a file.
-     *
      * @param afterDisk returns a callback that runs the next step if the disk operation has succeeded
      */
     MetadataRepair(ShardEnv env, LogDirectory directory, TopicPartition partition, BatchBuilder builder,

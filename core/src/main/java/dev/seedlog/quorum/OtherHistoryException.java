@@ -6,8 +6,6 @@ final class OtherHistoryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Creates the error for the operator.
-     *
      * @param leader the controller with the other history
      * @param evidence the difference between the histories
      */

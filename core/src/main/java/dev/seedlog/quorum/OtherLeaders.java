@@ -30,8 +30,6 @@ final class OtherLeaders {
     private String error;
 
     /**
-     * Creates it for a replica that has met no such leader.
-     *
      * @param onTimeout receives the error if no leader of the replica's history has responded in time
      */
     OtherLeaders(Timers timers, RaftTimeouts timeouts, BooleanSupplier hasDynamicVoters, Consumer<String> onTimeout) {

@@ -71,7 +71,7 @@ final class QuorumOpening {
     private ControlHistory controls = new ControlHistory(VoterSet.EMPTY);
 
     /**
-     * Creates it without starting. {@code onOpen} is called in this turn or a later one.
+     * {@code onOpen} is called in this turn or a later one.
      *
      * @param guard runs the work of later turns, and handles disk errors and corrupt files
      */

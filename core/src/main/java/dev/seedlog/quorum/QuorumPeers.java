@@ -64,8 +64,6 @@ final class QuorumPeers {
     private @Nullable HistoryCheck history;
 
     /**
-     * Creates it without connections.
-     *
      * @param guard runs the work for a response, which may read the log
      */
     QuorumPeers(ShardEnv env, QuorumSettings settings, RecordReader recordReader, Consumer<RaftInput> kernel,

@@ -37,8 +37,6 @@ public final class DirectoryAssignments extends ReplicaReports<Uuid, AssignRepli
     private final LogEndReports logEnds;
 
     /**
-     * Creates it without pending reports.
-     *
      * @param brokerEpoch the broker epoch of this process
      */
     public DirectoryAssignments(ShardEnv env, int brokerId, LongSupplier brokerEpoch, ReplicaRequests controller) {

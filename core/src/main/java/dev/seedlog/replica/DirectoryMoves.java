@@ -46,8 +46,6 @@ public final class DirectoryMoves {
     private boolean supported;
 
     /**
-     * Creates it without moves.
-     *
      * @param reports reports the directories of replicas to the controller
      * @param config has the quota windows; the unused quota of all windows can be used later
      */

@@ -34,8 +34,6 @@ public final class IsrUpdates extends ReplicaReports<IsrProposal, AlterPartition
     private final ReplicaRequests controller;
 
     /**
-     * Creates it without proposals.
-     *
      * @param brokerEpoch the broker epoch of this process
      */
     public IsrUpdates(ShardEnv env, int brokerId, LongSupplier brokerEpoch, ReplicaRequests controller) {

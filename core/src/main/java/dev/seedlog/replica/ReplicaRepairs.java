@@ -80,8 +80,6 @@ public final class ReplicaRepairs implements DamageListener {
     }
 
     /**
-     * Creates it without repairs.
-     *
      * @param resignations sends to the controller, independently of the proposals of leaders
      * @param onRepaired receives each log that has no damage any more
      */

@@ -64,7 +64,6 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private boolean started;
     private boolean stopped;
 
-    /** Creates an empty set. */
     public Replicas(int brokerId, LogDirectories directories, TopicConfigs configs, Clock clock,
             LeaderAppender appender,
             PartitionOwners owners, Replication replication, DirectoryMoves moves) {

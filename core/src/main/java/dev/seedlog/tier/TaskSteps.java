@@ -17,8 +17,6 @@ final class TaskSteps {
     private boolean isStopped;
 
     /**
-     * Creates the steps of a task.
-     *
      * @param name the task's action in log lines and traces, such as {@code upload a segment}
      */
     TaskSteps(TierContext context, String name) {

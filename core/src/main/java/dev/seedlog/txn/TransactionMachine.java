@@ -36,8 +36,8 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     private final EntrySizes sizes;
 
     /**
-     * Creates a machine without transactions. {@code probes} count timeouts, fenced producers and recovered
-     * transactions. {@code sizes} counts the state in its budget, and is empty.
+     * {@code probes} count timeouts, fenced producers and recovered transactions. {@code sizes} counts the state in its
+     * budget, and must be empty.
      */
     public TransactionMachine(TransactionConfig config, ProducerIds ids, MarkerSender markers, Probes probes,
             EntrySizes sizes) {

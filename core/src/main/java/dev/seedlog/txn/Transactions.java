@@ -25,7 +25,7 @@ final class Transactions {
     private final TreeMap<String, Long> startNanos = new TreeMap<>();
     private final EntrySizes sizes;
 
-    /** Creates it without ids. Each change is counted in {@code sizes}. */
+    /** Each change is counted in {@code sizes}. */
     Transactions(EntrySizes sizes) {
         this.sizes = sizes;
     }

@@ -26,7 +26,6 @@ public abstract class ControllerCall<Q extends WireMessage, A extends WireMessag
     private final RequestReader<Q> requests;
     private final RequestReader<A> responses;
 
-    /** Creates the call of an API. */
     protected ControllerCall(Api api, RequestReader<Q> requests, RequestReader<A> responses) {
         this.api = api;
         this.requests = requests;

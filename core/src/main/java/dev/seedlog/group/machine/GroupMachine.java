@@ -61,8 +61,6 @@ public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
     private final GroupBudget budget;
 
     /**
-     * Creates it without groups.
-     *
      * @param metrics counts the decisions, together with those of other partitions
      * @param sizes counts the groups and offsets in their budget; it is empty
      */

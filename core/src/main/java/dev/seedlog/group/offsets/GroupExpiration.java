@@ -43,7 +43,6 @@ public final class GroupExpiration {
     private final MachineTimers<GroupRecord> timers;
     private final GroupCoordinatorMetrics metrics;
 
-    /** Creates it for the groups and offsets of a coordinator. */
     public GroupExpiration(GroupConfig config, GroupStore groups, OffsetStore offsets, PendingOffsets pending,
             MachineTimers<GroupRecord> timers, GroupCoordinatorMetrics metrics) {
         this.pending = pending;

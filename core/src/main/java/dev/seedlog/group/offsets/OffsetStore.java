@@ -26,7 +26,7 @@ public final class OffsetStore {
     private final Map<String, SortedMap<String, SortedMap<Integer, CommittedOffset>>> byGroup = new LinkedHashMap<>();
     private final EntrySizes sizes;
 
-    /** Creates it without offsets. Each change is counted in {@code sizes}. */
+    /** Each change is counted in {@code sizes}. */
     public OffsetStore(EntrySizes sizes) {
         this.sizes = sizes;
     }

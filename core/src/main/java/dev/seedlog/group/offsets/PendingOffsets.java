@@ -38,7 +38,7 @@ public final class PendingOffsets {
     public record Pending(OffsetCommitKey key, OffsetCommitValue value, long recordOffset) {
     }
 
-    /** Creates it without offsets. Each change is counted in {@code sizes}. */
+    /** Each change is counted in {@code sizes}. */
     public PendingOffsets(EntrySizes sizes) {
         this.sizes = sizes;
     }

@@ -34,7 +34,7 @@ final class CleanedTransactions {
     private final EndTransactionMarkerReader marker = new EndTransactionMarkerReader();
     private final Consumer<AbortedTransaction> kept;
 
-    /** Creates it. {@code kept} receives each aborted transaction whose marker is kept. */
+    /** {@code kept} receives each aborted transaction whose marker is kept. */
     CleanedTransactions(Consumer<AbortedTransaction> kept) {
         this.kept = kept;
     }

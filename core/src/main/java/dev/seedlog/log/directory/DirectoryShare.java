@@ -63,8 +63,6 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     }
 
     /**
-     * Creates the share of an open directory.
-     *
      * @param directoryId the directory's own id
      * @param found the logs of this shard
      */

@@ -34,8 +34,6 @@ public final class LogDeleter {
     private long pendingBytes;
 
     /**
-     * Creates it for the logs of a context.
-     *
      * @param open deletes nothing more when this becomes false
      * @param forget removes a log from the checkpoints
      */

@@ -23,7 +23,7 @@ public final class CheckpointFile {
     private boolean writing;
     private @Nullable FileReplacement replacement;
 
-    /** Creates a checkpoint. {@code content} returns its bytes when a write begins. */
+    /** {@code content} returns its bytes when a write begins. */
     public CheckpointFile(Disk disk, String directory, String name, Supplier<byte[]> content) {
         this(DiskQueue.unlimited(disk), directory, name, content);
     }

@@ -10,7 +10,6 @@ public final class LogDirectoryOffline extends RuntimeException {
 
     private final String reason;
 
-    /** Creates the exception with the reason why {@code directory} is offline. */
     public LogDirectoryOffline(String directory, String reason, Throwable cause) {
         super("log directory " + directory + " is offline: " + reason, cause);
         this.reason = reason;

@@ -50,7 +50,6 @@ public final class BatchScan {
     private long nextPosition;
     private String problem = "";
 
-    /** Creates a scan without a file. */
     public BatchScan(Faults faults) {
         this.faults = faults;
     }

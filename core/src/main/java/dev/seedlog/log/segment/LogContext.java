@@ -39,8 +39,6 @@ public final class LogContext {
     private final DirectorySpace space;
 
     /**
-     * Creates the context of a shard's logs in a directory.
-     *
      * @param env the shard's environment
      * @param health whether the directory is online
      * @param checkpoints makes recovery points and log starts durable

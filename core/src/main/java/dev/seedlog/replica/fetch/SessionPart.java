@@ -31,7 +31,6 @@ public final class SessionPart implements FollowerLiveness {
     private @Nullable FetchReader reader;
     private long lastFetchNanos;
 
-    /** Creates a part without partitions. */
     public SessionPart() {
     }
 

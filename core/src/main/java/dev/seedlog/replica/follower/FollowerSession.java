@@ -31,7 +31,6 @@ final class FollowerSession {
     private int epoch;
     private boolean repeatsAll;
 
-    /** Creates a closed session. */
     FollowerSession(FollowerRequests requests) {
         this.requests = requests;
     }

@@ -41,7 +41,6 @@ final class LeaderConnection implements ChannelListener {
     private @Nullable PeerChannel channel;
     private long backoffNanos;
 
-    /** Creates it without connecting. */
     LeaderConnection(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, int leaderId) {
         this.env = env;
         this.connector =

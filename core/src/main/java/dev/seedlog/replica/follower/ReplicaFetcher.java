@@ -69,8 +69,6 @@ final class ReplicaFetcher {
     private boolean inFlight;
 
     /**
-     * Creates a fetcher without partitions.
-     *
      * @param brokerEpoch the broker epoch of this process (KIP-903)
      * @param throttle limits what all fetchers of the shard fetch
      * @param metrics counts it

@@ -39,8 +39,6 @@ public final class ReplicaFetchers implements ReplicaFetcherManager {
     private final Map<PartitionLog, Followed> byLog = new LinkedHashMap<>();
 
     /**
-     * Creates it without partitions.
-     *
      * @param brokerEpoch returns the broker epoch of this process
      * @param throttle limits what is fetched
      * @param metrics counts what is fetched

@@ -43,7 +43,6 @@ public final class LeaderAppender {
     private final BatchBuilder builder;
     private final RejectedFirstBatches firstBatches = new RejectedFirstBatches();
 
-    /** Creates the appender with a shard's codecs and budgets. */
     public LeaderAppender(Clock clock, Probes probes, Codecs codecs, TurnBudget budget, ProducerBudget producers) {
         this.clock = clock;
         this.probes = probes;

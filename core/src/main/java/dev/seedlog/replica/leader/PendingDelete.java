@@ -18,8 +18,6 @@ public final class PendingDelete extends PendingParts<PendingDelete.Part> {
     private static final long NONE = -1;
 
     /**
-     * Creates a request without partitions.
-     *
      * @param onComplete called once, when all partitions are finished
      */
     public PendingDelete(Runnable onComplete) {

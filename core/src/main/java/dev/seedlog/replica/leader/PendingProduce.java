@@ -22,8 +22,6 @@ public final class PendingProduce extends PendingParts<PendingProduce.Part> {
     private final Acks acks;
 
     /**
-     * Creates a request without partitions.
-     *
      * @param onComplete called once, when all partitions are finished
      */
     public PendingProduce(Acks acks, Runnable onComplete) {

@@ -63,7 +63,6 @@ public final class MemoryBudget {
     private record Waiter(MemoryAccount account, long bytes, Runnable onRoom) {
     }
 
-    /** Creates a budget without accounts. */
     public MemoryBudget(long limitBytes, Timers timers, Probes probes) {
         this.maxBytes = limitBytes;
         this.reserveBytes = limitBytes / RESERVE_PART;

@@ -24,8 +24,6 @@ public final class AdminService implements BrokerService {
     private final TopicAutoCreation autoCreation;
 
     /**
-     * Creates the service.
-     *
      * @param coordinatorTopics the internal topics of the other services
      */
     public AdminService(AdminApis adminApis, Config config, ClusterIdentity cluster, MetadataQuorum quorum,

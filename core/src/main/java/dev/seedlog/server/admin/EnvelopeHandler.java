@@ -36,8 +36,6 @@ public final class EnvelopeHandler {
     private final RequestPipeline pipeline;
 
     /**
-     * Creates the handler.
-     *
      * @param apis the APIs that brokers may forward, with all states
      * @param isActive whether this node is the active controller
      */

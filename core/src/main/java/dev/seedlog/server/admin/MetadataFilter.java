@@ -32,8 +32,6 @@ public final class MetadataFilter implements AccessFilter<MetadataRequest> {
     private final boolean autoCreateEnabled;
 
     /**
-     * Creates the filter.
-     *
      * @param autoCreateEnabled {@code auto.create.topics.enable}
      */
     public MetadataFilter(boolean autoCreateEnabled) {

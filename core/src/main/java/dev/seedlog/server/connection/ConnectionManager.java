@@ -76,7 +76,7 @@ public final class ConnectionManager {
     private boolean holding;
     private boolean heldBack;
 
-    /** Creates it without listeners, on a node with one shard. */
+    /** For a node with one shard. */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, RequestPipeline pipeline) {
         this(env, limits, new MemoryBudget(Shards.DEFAULT_MEMORY_BYTES, env.timers(), env.probes()), pipeline,
                 new ConnectionCounts(env.network(), limits, Integer.MAX_VALUE), SaslListeners.NONE,
@@ -84,8 +84,6 @@ public final class ConnectionManager {
     }
 
     /**
-     * Creates it without listeners.
-     *
      * @param budget the memory of the connections
      * @param sasl the listeners whose clients log in with SASL
      * @param certificates the principals of other clients

@@ -50,7 +50,6 @@ public final class GroupMembershipHandlers {
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final Grants grants;
 
-    /** Creates the handlers. */
     public GroupMembershipHandlers(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, Grants grants) {
         this.coordinators = coordinators;
         this.grants = grants;

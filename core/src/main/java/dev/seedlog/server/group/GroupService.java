@@ -50,7 +50,7 @@ public final class GroupService implements BrokerService {
     private final GroupMetrics groupMetrics;
     private final GroupEnv groupEnv;
 
-    /** Creates the service without partitions. {@code nested} creates the internal topics of streams groups. */
+    /** {@code nested} creates the internal topics of streams groups. */
     public GroupService(BrokerShard shard, NestedRequests nested, ShareStateClient shareStates) {
         this.shareStates = shareStates;
         this.nested = nested;

@@ -32,7 +32,6 @@ public final class OffsetCommitHandler {
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final MetadataView metadata;
 
-    /** Creates the handler. */
     public OffsetCommitHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;

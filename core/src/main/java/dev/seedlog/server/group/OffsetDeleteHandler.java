@@ -28,7 +28,6 @@ public final class OffsetDeleteHandler {
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final MetadataView metadata;
 
-    /** Creates the handler. */
     public OffsetDeleteHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;

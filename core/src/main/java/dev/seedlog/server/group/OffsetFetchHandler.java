@@ -35,7 +35,6 @@ public final class OffsetFetchHandler {
     private final CoordinatorRuntime<GroupRecord, GroupMachine> coordinators;
     private final MetadataView metadata;
 
-    /** Creates the handler. */
     public OffsetFetchHandler(CoordinatorRuntime<GroupRecord, GroupMachine> coordinators, MetadataView metadata) {
         this.coordinators = coordinators;
         this.metadata = metadata;

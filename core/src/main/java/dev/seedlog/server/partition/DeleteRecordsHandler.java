@@ -32,7 +32,6 @@ public final class DeleteRecordsHandler {
     private final PartitionLookup lookup;
     private final Timers timers;
 
-    /** Creates the handler. */
     public DeleteRecordsHandler(PartitionLookup lookup, Timers timers) {
         this.lookup = lookup;
         this.timers = timers;

@@ -43,7 +43,6 @@ public final class DescribeLogDirsHandler {
     private final Supplier<Map<String, String>> rejectedLogins;
     private final Supplier<StoreStatus> store;
 
-    /** Creates the handler. */
     public DescribeLogDirsHandler(Replicas replicas, Disk disk, LongSupplier setAsideBytes,
             Supplier<Map<String, String>> rejectedLogins, Supplier<StoreStatus> store) {
         this.replicas = replicas;

@@ -24,7 +24,6 @@ public final class DescribeProducersHandler {
 
     private final PartitionLookup lookup;
 
-    /** Creates the handler. */
     public DescribeProducersHandler(PartitionLookup lookup) {
         this.lookup = lookup;
     }

@@ -53,8 +53,6 @@ public final class FetchHandler {
     private final Authorizer authorizer;
 
     /**
-     * Creates the handler.
-     *
      * @param quotas limit the size of responses
      * @param maxBytes {@code fetch.max.bytes}
      */

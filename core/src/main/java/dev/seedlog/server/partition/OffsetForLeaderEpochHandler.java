@@ -23,7 +23,6 @@ public final class OffsetForLeaderEpochHandler {
 
     private final PartitionLookup lookup;
 
-    /** Creates the handler. */
     public OffsetForLeaderEpochHandler(PartitionLookup lookup) {
         this.lookup = lookup;
     }

@@ -22,7 +22,6 @@ public final class PartitionService implements BrokerService {
     private final ShardFetches fetches;
     private final ListOffsetsHandler listOffsets;
 
-    /** Creates the service without fetch sessions. */
     public PartitionService(BrokerShard shard) {
         ShardEnv env = shard.env();
         this.shard = shard;

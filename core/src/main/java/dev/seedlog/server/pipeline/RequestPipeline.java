@@ -38,7 +38,7 @@ public final class RequestPipeline {
     private final WireReader reader;
     private @Nullable RequestFrame frame;
 
-    /** Creates the pipeline. Rows may still be added to the table. */
+    /** Rows may still be added to the table. */
     public RequestPipeline(ApiTable apis, RequestFailures failures) {
         this.apis = apis;
         this.reader = apis.dialect().newReader();

@@ -18,7 +18,6 @@ public final class ClientAccess {
     private final MetadataView metadata;
     private final RequestContext context;
 
-    /** Creates it for the client of a request. */
     public ClientAccess(Authorizer authorizer, MetadataView metadata, RequestContext context) {
         this.authorizer = authorizer;
         this.metadata = metadata;

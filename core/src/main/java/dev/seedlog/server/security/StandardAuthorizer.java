@@ -40,8 +40,6 @@ public final class StandardAuthorizer implements Authorizer {
     }
 
     /**
-     * Creates it.
-     *
      * @param metadata has the ACLs
      * @param superUsers {@code super.users}, such as {@code User:admin}
      * @param allowsWithoutAcl {@code allow.everyone.if.no.acl.found}

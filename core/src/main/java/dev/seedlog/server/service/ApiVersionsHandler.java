@@ -40,8 +40,6 @@ public final class ApiVersionsHandler {
     private PeerVersions controller = PeerVersions.CURRENT;
 
     /**
-     * Creates the handler for the APIs of a table.
-     *
      * @param broker null on the listener of a controller, which does not check a client's expectation, as in Kafka
      */
     public ApiVersionsHandler(ApiTable served, MetadataView metadata, FeatureFacts features,

@@ -26,7 +26,6 @@ public class TopicSplitter<Q extends WireMessage, T, P, A extends WireMessage, R
     private final RequestTopics<Q, T, P> inRequest;
     private final ResponseTopics<A, R, S> inResponse;
 
-    /** Creates the splitter of an API from the accessors of its messages. */
     public TopicSplitter(RequestTopics<Q, T, P> inRequest, ResponseTopics<A, R, S> inResponse) {
         this.inRequest = inRequest;
         this.inResponse = inResponse;

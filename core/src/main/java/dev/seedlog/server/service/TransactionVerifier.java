@@ -54,7 +54,6 @@ public final class TransactionVerifier {
     private final Meter failures;
     private boolean isEnabled;
 
-    /** Creates the verifier with the settings of a node. */
     public TransactionVerifier(ShardEnv env, BrokerRequests brokers, MetadataView metadata, Config config) {
         this.env = env;
         this.brokers = brokers;

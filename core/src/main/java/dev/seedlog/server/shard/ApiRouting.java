@@ -21,8 +21,6 @@ public final class ApiRouting implements RequestStage {
     private final RequestPipeline clients;
 
     /**
-     * Creates the routing.
-     *
      * @param clients the pipeline that reads the requests of this shard's clients
      */
     public ApiRouting(ShardRequests requests, ShardOwnership shards, RequestPipeline clients) {

@@ -24,8 +24,6 @@ final class ForwardHandler<Q extends WireMessage> implements RequestHandler<Q> {
     private final @Nullable RequestHandler<Q> here;
 
     /**
-     * Creates the handler.
-     *
      * @param clients the pipeline that has the current frame
      * @param shardOf returns the shard of a request
      * @param here the handler on this shard

@@ -20,8 +20,6 @@ public final class MetadataGateStage implements RequestStage {
     private final ResponseBacklog waiting;
 
     /**
-     * Creates the stage.
-     *
      * @param ungated the pipeline before the gate
      */
     public MetadataGateStage(MetadataGate gate, RequestPipeline ungated, MemoryBudget budget) {

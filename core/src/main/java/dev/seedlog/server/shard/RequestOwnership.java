@@ -14,7 +14,6 @@ public final class RequestOwnership implements ShardOwnership {
     private final PartitionOwnership partitions;
     private final MetadataView metadata;
 
-    /** Creates it from the ownership of partitions and the metadata of the internal topics. */
     public RequestOwnership(PartitionOwners owners, PartitionOwnership partitions, MetadataView metadata) {
         this.owners = owners;
         this.partitions = partitions;

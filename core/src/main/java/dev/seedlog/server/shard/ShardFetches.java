@@ -41,7 +41,6 @@ public final class ShardFetches implements OtherShards {
     private long lastId;
     private boolean closed;
 
-    /** Creates it for the partitions and sessions of a shard. */
     public ShardFetches(ShardMailbox mailbox, PartitionOwnership ownership, PartitionReader partitions,
             FetchSessions sessions, ShardEnv env, RequestFailures failures) {
         this.mailbox = mailbox;

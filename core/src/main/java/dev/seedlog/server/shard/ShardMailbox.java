@@ -31,8 +31,6 @@ public final class ShardMailbox {
     private final int maxOwed;
 
     /**
-     * Creates the mailbox.
-     *
      * @param recipient receives the messages
      */
     public ShardMailbox(Shards shards, Recipient recipient) {

@@ -48,8 +48,6 @@ public final class ShardRequests {
     }
 
     /**
-     * Creates it.
-     *
      * @param own handles requests on this shard without routing
      * @param clock measures the time that requests of other shards take here
      * @param budget is charged for the memory that they take here

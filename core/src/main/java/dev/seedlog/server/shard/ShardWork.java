@@ -10,7 +10,6 @@ public final class ShardWork {
     private final ShardRequests requests;
     private final ConnectionManager clients;
 
-    /** Creates it for these clients. */
     public ShardWork(ShardMailbox mailbox, ShardRequests requests, ConnectionManager clients) {
         this.mailbox = mailbox;
         this.requests = requests;

@@ -33,8 +33,6 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
     private final @Nullable RequestHandler<Q> here;
 
     /**
-     * Creates the handler.
-     *
      * @param here the handler on this shard
      */
     SplitHandler(ShardRequests requests, Splitter<Q, A> splitter, ShardOwnership shards,

@@ -42,7 +42,6 @@ public final class ShareCoordinators implements BrokerService {
     private final Timer pruning;
     private final StateWriteMetrics writes;
 
-    /** Creates the service without partitions. */
     public ShareCoordinators(BrokerShard shard) {
         this.shard = shard;
         config = shard.node().config();

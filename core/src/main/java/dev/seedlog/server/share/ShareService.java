@@ -42,7 +42,7 @@ public final class ShareService implements BrokerService {
         void ask(int shard, RequestContext context, WireMessage request, Consumer<WireMessage> then);
     }
 
-    /** Creates the service without sessions and partitions. {@code reader} is that of the shard's fetches. */
+    /** {@code reader} is that of the shard's fetches. */
     public ShareService(BrokerShard shard, ShareStateClient states, PartitionReader reader, OtherShards others) {
         this.shard = shard;
         context = new ShareContext(shard,

@@ -22,7 +22,6 @@ public final class TelemetryService implements BrokerService {
 
     private final ClientTelemetry telemetry;
 
-    /** Creates the service for the clients that are connected to a shard. */
     public TelemetryService(BrokerShard shard) {
         telemetry = new ClientTelemetry(shard.env(), shard.metadata(), shard.codecs(),
                 shard.node().config().getInt(BrokerConfigKeys.TELEMETRY_MAX_BYTES));

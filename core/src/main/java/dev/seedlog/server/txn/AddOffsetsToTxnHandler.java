@@ -26,8 +26,6 @@ public final class AddOffsetsToTxnHandler {
     private final CoordinatorRuntime<?, ?> groups;
 
     /**
-     * Creates the handler.
-     *
      * @param groups finds the partition of a group
      */
     public AddOffsetsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,

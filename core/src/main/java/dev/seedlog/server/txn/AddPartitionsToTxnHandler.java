@@ -38,7 +38,6 @@ public final class AddPartitionsToTxnHandler {
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
     private final MetadataView metadata;
 
-    /** Creates the handler. */
     public AddPartitionsToTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
             MetadataView metadata) {
         this.coordinators = coordinators;

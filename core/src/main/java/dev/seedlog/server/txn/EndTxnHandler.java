@@ -22,7 +22,6 @@ public final class EndTxnHandler {
 
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
 
-    /** Creates the handler. */
     public EndTxnHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators) {
         this.coordinators = coordinators;
     }

@@ -30,7 +30,6 @@ public final class InitProducerIdHandler {
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
     private final ProducerIdBlocks ids;
 
-    /** Creates the handler. */
     public InitProducerIdHandler(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
             ProducerIdBlocks ids) {
         this.coordinators = coordinators;

@@ -48,7 +48,6 @@ final class MarkerDelivery {
     /** The markers that failed. They are sent again after the retry backoff. */
     private final Set<PendingMarkers> failed = new LinkedHashSet<>();
 
-    /** Creates it without markers. */
     MarkerDelivery(ShardEnv env, BrokerRequests brokers, MetadataView metadata, Completion completion) {
         this.env = env;
         this.brokers = brokers;

@@ -19,7 +19,7 @@ final class PendingMarkers {
     private final SortedSet<TopicPartition> unwritten;
     private final SortedSet<TopicPartition> due;
 
-    /** Creates it with a marker for each partition. The caller adds it to {@code ofCoordinator}. */
+    /** Each partition gets a marker. The caller adds this object to {@code ofCoordinator}. */
     PendingMarkers(Set<PendingMarkers> ofCoordinator, Transaction transaction, int coordinatorEpoch) {
         this.ofCoordinator = ofCoordinator;
         this.transaction = transaction;

@@ -22,7 +22,7 @@ public final class ProducerIdBlocks implements ProducerIds {
     private record Waiter(Runnable onAvailable, Runnable onFailure) {
     }
 
-    /** Creates it without ids. {@code controller} requests a block. */
+    /** {@code controller} requests a block. */
     public ProducerIdBlocks(Consumer<Reply<AllocateProducerIdsResponse>> controller) {
         this.controller = controller;
     }

@@ -33,7 +33,6 @@ public final class TransactionAdminHandlers {
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
     private final TurnBudget budget;
 
-    /** Creates the handlers. */
     public TransactionAdminHandlers(CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators,
             TurnBudget budget) {
         this.coordinators = coordinators;

@@ -54,8 +54,6 @@ public final class TransactionService implements BrokerService {
     private final CoordinatorRuntime<TransactionRecord, TransactionMachine> coordinators;
 
     /**
-     * Creates the service without partitions.
-     *
      * @param groups the group coordinators, which get the markers of transactions with offsets
      * @param controller requests a block of producer ids from the active controller
      */

@@ -46,7 +46,7 @@ public final class FrameBuffers implements FrameMemory {
     /** An allocation has failed since the last release. Each one takes the JVM half a second. */
     private boolean exhausted;
 
-    /** Creates the pool. The last frame may exceed {@code budgetBytes}, so that large ones do not wait for ever. */
+    /** The last frame may exceed {@code budgetBytes}, so that large ones do not wait for ever. */
     public FrameBuffers(long budgetBytes, Timers timers) {
         this(budgetBytes, timers, ByteBuffer::allocateDirect);
     }

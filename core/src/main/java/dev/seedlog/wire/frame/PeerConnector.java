@@ -17,8 +17,6 @@ public final class PeerConnector {
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
 
     /**
-     * Creates it without connecting.
-     *
      * @param clientId the client id in request headers
      */
     public PeerConnector(ShardEnv env, FrameBuffers buffers, String clientId, int largestResponseBytes) {

@@ -19,7 +19,7 @@ public final class HistoryWriter implements OpSink, Closeable {
 
     private final Writer out;
 
-    /** Creates a writer. {@link #close} closes the stream. */
+    /** {@link #close} closes the stream. */
     public HistoryWriter(OutputStream out) {
         this.out = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
     }

@@ -29,8 +29,6 @@ final class RealNodeRunner implements NodeRunner {
     private final Consumer<HostPort> lastClient;
 
     /**
-     * Creates a runner.
-     *
      * @param lastClient gets the address of a node that stops when it is ready, and may use the node until it returns
      */
     RealNodeRunner(PrintStream out, PrintStream err, Consumer<HostPort> lastClient) {

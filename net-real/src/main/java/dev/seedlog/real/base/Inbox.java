@@ -12,8 +12,6 @@ public final class Inbox {
     private final Parking owner;
 
     /**
-     * Creates an empty inbox.
-     *
      * @param owner wakes the shard
      */
     public Inbox(Parking owner) {

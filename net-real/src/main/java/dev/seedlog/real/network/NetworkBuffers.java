@@ -17,8 +17,6 @@ public final class NetworkBuffers {
     private @Nullable TlsBuffers tls;
 
     /**
-     * Creates the buffers of a shard.
-     *
      * @param receiveSlabBytes the size of the receive buffer, and the limit for each turn
      * @param maxFreeBytes the limit of the free buffers that are kept for later use
      */

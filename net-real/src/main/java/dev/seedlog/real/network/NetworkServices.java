@@ -13,7 +13,7 @@ public final class NetworkServices {
     private final TlsContexts tls;
     private final ObjectStores stores;
 
-    /** Creates them. Their threads start with the first use. */
+    /** The threads start with the first use. */
     public NetworkServices(String nodeName, FileAccess fileAccess) {
         names = new HostNames(nodeName);
         documents = new Documents(nodeName);

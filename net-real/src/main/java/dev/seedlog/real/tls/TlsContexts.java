@@ -25,7 +25,6 @@ public final class TlsContexts {
     private final Map<String, TlsContext> byName = new ConcurrentHashMap<>();
     private @Nullable ScheduledThreadPoolExecutor threads;
 
-    /** Creates it without contexts. */
     public TlsContexts(String nodeName) {
         this.nodeName = nodeName;
     }

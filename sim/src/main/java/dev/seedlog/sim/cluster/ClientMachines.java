@@ -17,7 +17,6 @@ public final class ClientMachines {
     private final List<SimNode> all = new ArrayList<>();
     private final Map<SimNode, KillableProgram> killable = new LinkedHashMap<>();
 
-    /** Creates no machines yet. */
     public ClientMachines(SimWorld world) {
         this.world = world;
     }

@@ -30,7 +30,7 @@ final class CarelessOperator {
     private record Broker(ServerNode server, Operator operator, OperatorMistakes mistakes) {
     }
 
-    /** Creates the operator. {@code nodes} has the faults of the cluster's nodes, in their order. */
+    /** {@code nodes} has the faults of the cluster's nodes, in their order. */
     CarelessOperator(FaultSite site, ServerCluster cluster, List<NodeFaults> nodes,
             MachineFaults machines) {
         this.site = site;

@@ -18,8 +18,6 @@ public final class Episodes {
     private FaultListener listener = FaultListener.NONE;
 
     /**
-     * Creates it without faults.
-     *
      * @param totals counts the faults
      */
     public Episodes(SimWorld world, Totals totals) {

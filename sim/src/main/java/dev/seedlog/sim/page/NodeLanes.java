@@ -26,7 +26,6 @@ public final class NodeLanes {
     private final Map<String, Mark> outages = new HashMap<>();
     private final GroupOwners owners = new GroupOwners();
 
-    /** Creates the lanes of a page. */
     public NodeLanes(Page page) {
         this.page = page;
     }

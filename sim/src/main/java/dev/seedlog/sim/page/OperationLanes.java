@@ -36,7 +36,6 @@ public final class OperationLanes implements OpSink {
     private final Map<Integer, Mark> openOperations = new HashMap<>();
     private final Map<String, Deque<Mark>> openFaults = new HashMap<>();
 
-    /** Creates the lanes of a page. */
     public OperationLanes(Page page) {
         this.page = page;
         page.violations().forEach(violation -> evidence.addAll(violation.operations()));

@@ -49,8 +49,6 @@ public final class Page {
     private final List<String> notes = new ArrayList<>();
 
     /**
-     * Creates a page without marks.
-     *
      * @param verdict the verdict in a word
      * @param summary describes the run in a line
      */

@@ -45,8 +45,6 @@ final class ChainOptimizer {
     }
 
     /**
-     * Creates an optimizer.
-     *
      * @param racks null to ignore racks
      */
     ChainOptimizer(GroupIndex group, Ownership ownership, @Nullable Racks racks, WorkBudget budget) {

@@ -35,8 +35,6 @@ final class RecordPrinter {
     private final @Nullable FormatString format;
 
     /**
-     * Creates a printer.
-     *
      * @param format null for JSON
      */
     RecordPrinter(Terminal terminal, @Nullable FormatString format) {

@@ -25,7 +25,7 @@ final class ProxiedConnection {
     private boolean deaf;
     private boolean closed;
 
-    /** Creates it for an accepted connection in non-blocking mode. */
+    /** The accepted connection must be in non-blocking mode. */
     ProxiedConnection(Parties parties, int node, InetSocketAddress target, SocketChannel near, Selector selector)
             throws IOException {
         this.parties = parties;

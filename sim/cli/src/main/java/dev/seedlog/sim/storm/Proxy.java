@@ -117,7 +117,6 @@ final class Proxy implements Closeable {
     private final Thread thread = new Thread(this::run, "proxy");
     private volatile boolean closed;
 
-    /** Creates the proxies without listeners. */
     Proxy(Parties parties) throws IOException {
         this.parties = parties;
         this.selector = Selector.open();

@@ -49,7 +49,6 @@ public final class Storm implements FaultInjector {
     @LateInit
     private Recorder recorder;
 
-    /** Creates the storm over a running cluster. */
     public Storm(StormCluster cluster, StormPlan plan) {
         this.cluster = cluster;
         this.plan = plan;

@@ -30,8 +30,6 @@ public final class ProcessClassLoader extends URLClassLoader {
     private final Consumer<String> onDefined;
 
     /**
-     * Creates a loader without classes.
-     *
      * @param isShared selects further classes of the test by their names
      * @param sharesLibraries whether only the classes in directories are defined again
      * @param onDefined gets the name of each class that it defines

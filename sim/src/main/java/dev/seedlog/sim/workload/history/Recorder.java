@@ -76,8 +76,6 @@ public final class Recorder {
     private int replicas = 1;
 
     /**
-     * Creates an empty history.
-     *
      * @param nowNanos the clock
      * @param description describes the run
      */

@@ -29,8 +29,6 @@ final class FeatureActions {
     private boolean upgrading;
 
     /**
-     * Creates the actions of the operator.
-     *
      * @param started the metadata.version at the start of the run
      */
     FeatureActions(Workload workload, AdminClient admin, RandomSource random, MetadataVersion started) {

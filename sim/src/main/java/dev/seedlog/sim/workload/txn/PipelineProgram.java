@@ -49,7 +49,7 @@ public final class PipelineProgram implements KillableProgram {
     private final Derivations derivations;
     private @Nullable Shard shard;
 
-    /** Creates the member. {@code derivations} has the derived records of all members. */
+    /** {@code derivations} has the derived records of all members. */
     public PipelineProgram(Workload workload, TransactionPlan.Pipeline plan, Derivations derivations) {
         this.workload = workload;
         this.plan = plan;
