@@ -78,7 +78,7 @@ public final class DamagedRanges {
     }
 
     /** Whether the log lacks nothing but damaged batches: it has no hole, and its producer state is complete. */
-    public boolean isOnlyOfBytes() {
+    public boolean hasOnlyDamagedBatches() {
         return markers.stream().allMatch(marker -> marker.kind() == DamageMarker.Kind.DAMAGED)
                 && ranges.stream().noneMatch(DamagedRange::isHole);
     }

@@ -253,7 +253,7 @@ final class FlushTracker {
     }
 
     /** Whether no flush is running, and no small file is being written. */
-    boolean isAtRest() {
+    boolean isIdle() {
         return state == State.IDLE && metadataOperations == 0 && !inventory.isWriting();
     }
 
@@ -423,7 +423,7 @@ final class FlushTracker {
      * Calls back when no snapshot is being written. A truncation waits for this: a snapshot that is renamed after the
      * truncation would describe records that are gone.
      */
-    void whenMetadataRests(Runnable then) {
+    void afterSnapshotWrites(Runnable then) {
         if (metadataOperations == 0) {
             then.run();
         } else {

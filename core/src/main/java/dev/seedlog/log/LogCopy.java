@@ -262,7 +262,7 @@ public final class LogCopy {
      */
     public boolean replace() {
         log.flushes().hold();
-        boolean quiet = log.flushes().isAtRest() && log.isQuiet() && copy.isQuiet() && log.damage().isEmpty();
+        boolean quiet = log.flushes().isIdle() && log.isQuiet() && copy.isQuiet() && log.damage().isEmpty();
         if (!quiet || lag() != 0 || !hasDurableStart()) {
             return false;
         }
@@ -271,7 +271,7 @@ public final class LogCopy {
             return false;
         }
         copy.flushes().hold();
-        if (!copy.flushes().isAtRest()) {
+        if (!copy.flushes().isIdle()) {
             return false;
         }
         if (log.tiers().remote() != null) {

@@ -167,7 +167,7 @@ final class LogTruncation {
 
     private void onSetAside(long generation, @Nullable DiskException failure) {
         proceed(generation, failure,
-                () -> flushes.whenMetadataRests(() -> proceed(generation, null, () -> cut(generation))));
+                () -> flushes.afterSnapshotWrites(() -> proceed(generation, null, () -> truncateOnDisk(generation))));
     }
 
     /** The segment whose file has the log's next records, or null if that is a new file. */
@@ -194,7 +194,7 @@ final class LogTruncation {
         }
     }
 
-    private void cut(long generation) {
+    private void truncateOnDisk(long generation) {
         state = State.FLUSHING;
         waitingFor = 3;
         TruncationMarker.put(log.context.disk(), log.directory);
@@ -218,7 +218,7 @@ final class LogTruncation {
         // This segment is appended to again: it is not sealed any more, and its indexes will grow.
         flushes.onRemoved(log.segments.active());
         log.segments.active().truncateTo(log.offsets.end());
-        log.snapshots.deleteBehind(log.offsets.end());
+        log.snapshots.deleteAbove(log.offsets.end());
     }
 
     /** Removes all segments, and starts an empty one at the log's end. */

@@ -20,7 +20,7 @@ final class SmallFileScrub {
     static void run(LogStorage storage) {
         LogState log = storage.state;
         FlushTracker flushes = storage.flushes;
-        if (!flushes.isAtRest() || !storage.isAppendable()) {
+        if (!flushes.isIdle() || !storage.isAppendable()) {
             return;
         }
         List<String> damaged = new ArrayList<>(0);

@@ -183,7 +183,7 @@ final class Following {
      * after the other, to avoid split votes. A prospective candidate asks again the voters that rejected, because they
      * may have noticed in the meantime.
      */
-    void peerRefuses(int peerId) {
+    void onConnectionRefused(int peerId) {
         if (!state.isVoter() || state.quorum.state().leaderId() != peerId) {
             return;
         }

@@ -75,7 +75,7 @@ final class Leading {
             respond(requestId, ErrorCode.NOT_LEADER_OR_FOLLOWER, OffsetAndEpoch.NONE, SnapshotId.NONE);
             return;
         }
-        if (hasNews(leader, request, request.highWatermark()) || request.maxWaitMs() == 0
+        if (hasNewRecordsOrHighWatermark(leader, request, request.highWatermark()) || request.maxWaitMs() == 0
                 || leader.parked.size() >= LeaderState.MAX_PARKED_FETCHES) {
             serve(requestId, request);
         } else {
@@ -115,7 +115,7 @@ final class Leading {
         ReplicaProgress progress = leader.progress(request.replica(), state.now);
         if (progress != null) {
             progress.fetched(request.fetchOffset(), state.log.endOffset(), state.now);
-            noteSignOfLife(leader, request.replica());
+            updateCheckQuorum(leader, request.replica());
             // A replica under repair sends no high watermark.
             if (state.quorum.wasSoleVoter() && request.highWatermark() >= 0
                     && leader.recordAbleToVote(request.replica())) {
@@ -125,13 +125,13 @@ final class Leading {
         }
     }
 
-    private void noteSignOfLife(LeaderState leader, ReplicaKey replica) {
+    private void updateCheckQuorum(LeaderState leader, ReplicaKey replica) {
         if (leader.heardFrom(replica)) {
             leader.checkQuorumDeadline = state.now + state.timeouts.checkQuorumNanos();
         }
     }
 
-    private boolean hasNews(LeaderState leader, RaftRequest.Fetch request, long knownHighWatermark) {
+    private boolean hasNewRecordsOrHighWatermark(LeaderState leader, RaftRequest.Fetch request, long knownHighWatermark) {
         // A replica that sends its high watermark gets a response when the leader's advances (KIP-1166).
         return state.log.endOffset() > request.fetchOffset() || leader.highWatermark > knownHighWatermark;
     }
@@ -178,7 +178,7 @@ final class Leading {
                     state.leaderInfo(), request.snapshotId(), 0, 0, FetchedBatches.NONE.payload())));
             return;
         }
-        noteSignOfLife((LeaderState) state.role, request.replica());
+        updateCheckQuorum((LeaderState) state.role, request.replica());
         state.out.add(new RaftEffect.ReplyWithSnapshot(requestId, new RaftResponse.FetchSnapshot(ErrorCode.NONE,
                 state.leaderInfo(), request.snapshotId(), sizeBytes, request.position(),
                 FetchedBatches.NONE.payload()), request.maxBytes()));
@@ -229,7 +229,7 @@ final class Leading {
         long next = RaftOutput.NO_DEADLINE;
         List<LeaderState.ParkedFetch> woken = new ArrayList<>();
         for (LeaderState.ParkedFetch fetch : leader.parked.values()) {
-            if (hasNews(leader, fetch.request(), fetch.knownHighWatermark()) || state.isDue(fetch.deadline())) {
+            if (hasNewRecordsOrHighWatermark(leader, fetch.request(), fetch.knownHighWatermark()) || state.isDue(fetch.deadline())) {
                 woken.add(fetch);
             } else {
                 next = Math.min(next, fetch.deadline());

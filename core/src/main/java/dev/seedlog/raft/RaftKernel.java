@@ -213,7 +213,7 @@ public final class RaftKernel {
         } else if (input instanceof RaftInput.SnapshotRejected rejected) {
             following.rejected(rejected);
         } else if (input instanceof RaftInput.PeerRefuses peer) {
-            following.peerRefuses(peer.peerId());
+            following.onConnectionRefused(peer.peerId());
         } else if (input instanceof RaftInput.SnapshotWritten written) {
             snapshotWritten(written.id());
         } else if (input instanceof RaftInput.ResignRequested resign) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Transaction(String transactionalId, TransactionLogValue value) {
 
     /** The protocol in which the end of each transaction increases the epoch (KIP-890). */
-    private static final short SECOND_PROTOCOL = 2;
+    private static final short TRANSACTION_V2 = 2;
     private static final long NOT_STARTED = -1;
     private static final int OVERHEAD_BYTES = 320;
     private static final int TOPIC_OVERHEAD_BYTES = 96;
@@ -73,7 +73,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
      */
     @Nullable ProducerIdAndEpoch endedBy() {
         boolean hasEnded = state() != TransactionState.EMPTY && state() != TransactionState.ONGOING;
-        if (!hasEnded || !isOfSecondProtocol()) {
+        if (!hasEnded || !usesTransactionV2()) {
             return null;
         }
         boolean hasSameId = value.previousProducerId() == ProducerIdAndEpoch.NO_ID
@@ -99,8 +99,8 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     /**
      * Whether the end of the transaction increased the epoch. Then partitions may require a higher epoch in the marker.
      */
-    public boolean isOfSecondProtocol() {
-        return value.clientTransactionVersion() >= SECOND_PROTOCOL;
+    public boolean usesTransactionV2() {
+        return value.clientTransactionVersion() >= TRANSACTION_V2;
     }
 
     /** Whether the outcome is to commit. */
@@ -138,7 +138,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
         boolean begins = state() != TransactionState.ONGOING;
         return become(committed ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT,
                 value.toBuilder().producerEpoch(producer().next().epoch()).previousProducerId(ProducerIdAndEpoch.NO_ID)
-                        .nextProducerId(nextProducerId).clientTransactionVersion(SECOND_PROTOCOL)
+                        .nextProducerId(nextProducerId).clientTransactionVersion(TRANSACTION_V2)
                         .transactionPartitions(begins ? List.of() : value.transactionPartitions())
                         .transactionStartTimestampMs(begins ? nowMs : value.transactionStartTimestampMs())
                         .transactionLastUpdateTimestampMs(nowMs));

@@ -175,6 +175,6 @@ class TransactionsV2Test {
     void theFirstProtocolEndsATransactionThatBeganInTheSecondOne() {
         TransactionLogValue value = TransactionLogValue.builder().producerId(7).producerEpoch((short) 3)
                 .transactionStatus(TransactionState.ONGOING.id()).clientTransactionVersion((short) 2).build();
-        assertFalse(new Transaction("payments", value).prepared(true, 0).isOfSecondProtocol());
+        assertFalse(new Transaction("payments", value).prepared(true, 0).usesTransactionV2());
     }
 }

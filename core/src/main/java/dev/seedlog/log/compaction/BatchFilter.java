@@ -187,7 +187,7 @@ final class BatchFilter {
     private boolean look(RecordBatch batch, long untilWork) {
         long workBefore = work - KeyHash.work(reader);
         while (reader.hasNext() && work < untilWork) {
-            if (hash.hashPiece(reader) && stays(batch)) {
+            if (hash.hashPiece(reader) && shouldRetainRecord(batch)) {
                 kept.set(reader.index());
                 tombstoneKept |= !reader.hasValue();
             }
@@ -196,7 +196,7 @@ final class BatchFilter {
         return !reader.hasNext();
     }
 
-    private boolean stays(RecordBatch batch) {
+    private boolean shouldRetainRecord(RecordBatch batch) {
         if (batch.isControl() || reader.offset() >= mappedEndOffset) {
             return true;
         }

@@ -127,7 +127,7 @@ public final class LogCleaner {
             timer.startIn(pauseNanos);
         } else if (requireCurrent().hasEnded()) {
             noteEnd();
-        } else if (requireCurrent().mustLookAgain()) {
+        } else if (requireCurrent().needsPolling()) {
             timer.startIn(LOOK_AGAIN_NANOS);
         }
     }

@@ -477,7 +477,7 @@ final class LogCompaction implements OngoingCompaction {
     }
 
     /** Whether it waits for memory or a truncation, which do not call back. */
-    boolean mustLookAgain() {
+    boolean needsPolling() {
         return (state == State.MAPPING || state == State.COPYING) && !prefetching
                 || state == State.SWAPPING && requireNonNull(swap).waitsForTruncation();
     }

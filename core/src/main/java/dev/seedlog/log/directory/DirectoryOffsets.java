@@ -62,7 +62,7 @@ final class DirectoryOffsets {
     private boolean watermarkLowered;
     /** Whether the cleaner checkpoint may have a log that was removed. */
     private boolean cleanedOutdated;
-    private boolean pointsAreThere;
+    private boolean wereCheckpointsRead;
     private boolean pointsAreLost;
     private boolean compactionKnown;
 
@@ -89,7 +89,7 @@ final class DirectoryOffsets {
         SortedMap<TopicPartition, Long> watermarks = read(LogFileNames.HIGH_WATERMARKS);
         SortedMap<TopicPartition, Long> cleanedUpTo = read(LogFileNames.CLEANER_OFFSETS);
         pointsAreLost = points == null;
-        pointsAreThere = points != null && starts != null;
+        wereCheckpointsRead = points != null && starts != null;
         compactionKnown = ours && cleanedUpTo != null;
         wasUsedByKafka = !ours && points == null || withoutChecksum.contains(LogFileNames.RECOVERY_POINTS)
                 || withoutChecksum.contains(LogFileNames.HIGH_WATERMARKS);
@@ -134,8 +134,8 @@ final class DirectoryOffsets {
     }
 
     /** Whether the recovery points and log starts could be read. */
-    boolean pointsAreThere() {
-        return pointsAreThere;
+    boolean wereCheckpointsRead() {
+        return wereCheckpointsRead;
     }
 
     RecoveryHints hintsFor(TopicPartition partition, boolean clean, boolean machineWasBooted) {
@@ -146,7 +146,7 @@ final class DirectoryOffsets {
         // Kafka's logs have no inventory. With our recovery point of 0, that would mean a new log, which has no gaps.
         long recoveryPoint = wasKafka && offsets.recoveryPoint() == 0 ? LogOffsets.NOT_KNOWN : offsets.recoveryPoint();
         return new RecoveryHints(recoveryPoint, offsets.logStartOffset(), offsets.highWatermark(),
-                isStartKnown(partition), compactedBelow, pointsAreThere,
+                isStartKnown(partition), compactedBelow, wereCheckpointsRead,
                 new RecoveryHints.LastRun(clean, machineWasBooted, wasKafka));
     }
 
@@ -155,7 +155,7 @@ final class DirectoryOffsets {
      * recovery points of all logs.
      */
     private boolean isStartKnown(TopicPartition partition) {
-        return pointsAreThere && (startsNoted.contains(partition) || !pointsNoted.contains(partition));
+        return wereCheckpointsRead && (startsNoted.contains(partition) || !pointsNoted.contains(partition));
     }
 
     /**

@@ -175,7 +175,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
                 FileReplacement.start(env.disk(), path, LogFileNames.META_PROPERTIES, identity.encode(),
                         this::onOpeningStep);
             }
-            if (partitions.isEmpty() && !offsets.pointsAreThere()) {
+            if (partitions.isEmpty() && !offsets.wereCheckpointsRead()) {
                 opening++;
                 offsets.create(this::onOpeningStep);
             }

@@ -47,7 +47,7 @@ public record DamageMarker(Kind kind, long offset) {
     }
 
     /** Whether it names a segment with damaged bytes. */
-    public boolean isOfBytes() {
+    public boolean marksDamagedBytes() {
         return kind == Kind.DAMAGED || kind == Kind.UNREPLAYED;
     }
 

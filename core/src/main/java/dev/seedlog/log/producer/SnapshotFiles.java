@@ -64,7 +64,7 @@ public final class SnapshotFiles {
     }
 
     /** Deletes the snapshots above {@code offset}. */
-    public void deleteBehind(long offset) {
+    public void deleteAbove(long offset) {
         List.copyOf(offsets.tailSet(offset, false)).forEach(this::delete);
     }
 

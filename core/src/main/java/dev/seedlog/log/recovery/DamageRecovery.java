@@ -50,7 +50,7 @@ final class DamageRecovery {
             }
         }
         if (rebuildFrom < Long.MAX_VALUE) {
-            log.snapshots.deleteBehind(rebuildFrom);
+            log.snapshots.deleteAbove(rebuildFrom);
         }
         return rebuildFrom;
     }
@@ -59,7 +59,7 @@ final class DamageRecovery {
     boolean advance() {
         while (verification == null && examinedMarkers < markers.size()) {
             DamageMarker marker = markers.get(examinedMarkers++);
-            if (marker.isOfBytes() && log.segments.hasBase(marker.offset())) {
+            if (marker.marksDamagedBytes() && log.segments.hasBase(marker.offset())) {
                 verify(log.segments.get(log.segments.floor(marker.offset())));
             }
         }

@@ -193,7 +193,7 @@ public final class LogRecovery {
      * @return false if there is nothing to wait for; else this state continues when all is durable
      */
     private boolean waitsForDisk(List<DiskFile> copies) {
-        boolean notesLoss = missing.takeNews();
+        boolean notesLoss = missing.takeUnreportedLoss();
         if (!missing.mark(log) && copies.isEmpty() && !notesLoss) {
             return false;
         }
@@ -238,7 +238,7 @@ public final class LogRecovery {
         log.epochs.truncateFromStart(log.logStartOffset);
         if (log.snapshots.latest(Long.MAX_VALUE) > log.logEndOffset) {
             changes.beforeTruncation();
-            log.snapshots.deleteBehind(log.logEndOffset);
+            log.snapshots.deleteAbove(log.logEndOffset);
         }
         log.snapshots.deleteStrays(log.segments);
         damage.addMarkedHoles();

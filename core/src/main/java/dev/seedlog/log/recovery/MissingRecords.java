@@ -14,7 +14,7 @@ final class MissingRecords {
     private final Set<Loss> losses = EnumSet.noneOf(Loss.class);
     /** Whether a truncation was pending when the process died, which explains missing records. */
     private boolean truncating;
-    private boolean isNewsTaken;
+    private boolean isLossReported;
 
     MissingRecords(RecoveryHints hints) {
         this.hints = hints;
@@ -53,9 +53,9 @@ final class MissingRecords {
     }
 
     /** Whether the broker must register as one that lost data. Returns true at most once. */
-    boolean takeNews() {
-        boolean news = !isNewsTaken && losses.stream().anyMatch(Loss::isReportedForBroker);
-        isNewsTaken |= news;
-        return news;
+    boolean takeUnreportedLoss() {
+        boolean unreported = !isLossReported && losses.stream().anyMatch(Loss::isReportedForBroker);
+        isLossReported |= unreported;
+        return unreported;
     }
 }

@@ -127,7 +127,7 @@ final class SegmentRecovery {
             return Step.MORE;
         }
         if (check.problem() != null) {
-            beginCut(segment);
+            beginTruncation(segment);
             return Step.DAMAGED_TAIL;
         }
         checkedEndOffset = check.endOffset();
@@ -200,7 +200,7 @@ final class SegmentRecovery {
     }
 
     /** The log ends in this segment, or before it if the segment does not continue the one before. */
-    private void beginCut(Segment segment) {
+    private void beginTruncation(Segment segment) {
         if (hints.clean() || requireCheck().endOffset() < hints.recoveryPoint()) {
             throw new CorruptFileException(segment.file().path(), "at position " + requireCheck().position()
                     + ", offset "
@@ -239,11 +239,11 @@ final class SegmentRecovery {
     /** Truncates the log at the {@link #tail}, whose copies must be durable. This ends the checks. */
     void truncateTail() {
         long end = requireCheck().endOffset();
-        cut(distrusted.get(checking));
+        truncateInSegment(distrusted.get(checking));
         endChecksAt(end);
     }
 
-    private void cut(Segment segment) {
+    private void truncateInSegment(Segment segment) {
         requireTail().announce(requireCheck().endOffset(), requireNonNull(requireCheck().problem()));
         log.context.probes().hit("log.recovery.cut");
         changes.beforeTruncation();
@@ -254,7 +254,7 @@ final class SegmentRecovery {
             log.context.probes().hit("log.recovery.segment-removed");
             removeLast();
         } else {
-            segment.cutAt(requireCheck().position(), requireCheck().endOffset());
+            segment.truncateAtPosition(requireCheck().position(), requireCheck().endOffset());
             changes.add(segment.file());
         }
     }

@@ -326,11 +326,11 @@ public final class Segment {
 
     /** Removes the batches from {@code endOffset} on, which is not within a batch. */
     public void truncateTo(long endOffset) {
-        cutAt(positionOf(endOffset), endOffset);
+        truncateAtPosition(positionOf(endOffset), endOffset);
     }
 
     /** Truncates the file to {@code position}, which is the end of the batch before {@code endOffset}. */
-    public void cutAt(int position, long endOffset) {
+    public void truncateAtPosition(int position, long endOffset) {
         indexes.truncateTo(endOffset);
         file.truncate(position);
         damage.truncateTo(position, endOffset);

@@ -197,17 +197,17 @@ public final class FetchedPartition {
      * because that segment does not grow, and if the next batch does not fit into the response.
      */
     boolean isUrgent() {
-        return isNews() || read != null && !read.mayGrow() || hasNewOffsets();
+        return mustBeInResponse() || read != null && !read.mayGrow() || hasNewOffsets();
     }
 
     /** Whether a response of a session must contain this partition even without new records or offsets. */
-    boolean isNews() {
+    boolean mustBeInResponse() {
         return error != ErrorCode.NONE || diverging != null || preferredReplica != ReplicaSelector.LEADER;
     }
 
     /** Whether an incremental response must contain this partition. */
     boolean isInResponse() {
-        return isNews() || sizeBytes() > 0 || !requested.hasOffsets(highWatermark, logStartOffset);
+        return mustBeInResponse() || sizeBytes() > 0 || !requested.hasOffsets(highWatermark, logStartOffset);
     }
 
     private boolean hasNewOffsets() {

@@ -355,7 +355,7 @@ public final class PartitionReader {
             }
             // Another ISR member will serve the records, so the client gets an error that it retries.
             boolean isLast = partition.isOnlyRemote()
-                    || served instanceof PartitionLeader leader && !leader.hasWholeFollower();
+                    || served instanceof PartitionLeader leader && !leader.hasUndamagedFollower();
             partition.fail(isLast ? error : ErrorCode.KAFKA_STORAGE_ERROR);
             if (e instanceof CorruptFileException) {
                 metrics.mark(served.log().partition().topic(), TopicMeter.FAILED_FETCH_REQUESTS, 1);

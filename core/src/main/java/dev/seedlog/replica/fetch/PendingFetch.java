@@ -135,7 +135,7 @@ public final class PendingFetch implements Waiter {
         for (FetchedPartition partition : own.partitions()) {
             partition.watch();
             if (!mustReturn(partition)) {
-                restIfRead(partition);
+                setIdleIfCaughtUp(partition);
             }
         }
     }
@@ -226,7 +226,7 @@ public final class PendingFetch implements Waiter {
                 session.recordResponse(partition);
                 returned.add(partition);
             }
-            restIfRead(partition);
+            setIdleIfCaughtUp(partition);
         }
         session.part().onComplete(this);
         receiver.onComplete(returned, otherShardsNanos());
@@ -244,7 +244,7 @@ public final class PendingFetch implements Waiter {
         return !incremental || found.isInResponse();
     }
 
-    private void restIfRead(FetchedPartition found) {
+    private void setIdleIfCaughtUp(FetchedPartition found) {
         if (session.id() != FetchSession.NOT_KEPT && partitions.canBeIdle(reader, found)) {
             session.part().setIdle(found, reader);
         }

@@ -80,7 +80,7 @@ public final class FollowedPartition {
             log.truncateTo(log.logEndOffset());
         }
         repair.restart();
-        flushIfItCounts();
+        flushIfAcksRequireIt();
     }
 
     FollowerRepair repair() {
@@ -92,7 +92,7 @@ public final class FollowedPartition {
         return repair.isActive() ? repair.fetchOffset() : log.logEndOffset();
     }
 
-    private void flushIfItCounts() {
+    private void flushIfAcksRequireIt() {
         if (state == PartitionFetchState.FETCHING && isFlushing()) {
             log.requestFlush();
         }
@@ -138,8 +138,8 @@ public final class FollowedPartition {
     }
 
     /** Whether the partition waits for the local disk. */
-    boolean isAtDisk() {
-        return state.isAtDisk() || state == PartitionFetchState.FETCHING && isFlushing();
+    boolean isWaitingForDisk() {
+        return state.isWaitingForDisk() || state == PartitionFetchState.FETCHING && isFlushing();
     }
 
     /** Whether the replication throttle excludes the partition from fetches. */
@@ -370,7 +370,7 @@ public final class FollowedPartition {
         if (firstBatches.lengthBytes() > 0) {
             log.appendAsFollower(firstBatches.buffer(), firstBatches.offset(), firstBatches.lengthBytes());
         }
-        flushIfItCounts();
+        flushIfAcksRequireIt();
     }
 
     @Override

@@ -53,7 +53,7 @@ final class FollowerRepair {
      * @return false if no repair is active, the log is not compacted, or it lacks more than damaged batches
      */
     boolean defer() {
-        if (!isActive() || !log.config().compacts() || !log.damage().isOnlyOfBytes()) {
+        if (!isActive() || !log.config().compacts() || !log.damage().hasOnlyDamagedBatches()) {
             return false;
         }
         state = State.DEFERRED;

@@ -51,7 +51,7 @@ final class FollowerSession {
         }
         for (PartitionKey key : epoch == 0 ? all.keySet() : changed) {
             FollowedPartition partition = all.get(key);
-            if (partition != null && partition.isAtDisk()) {
+            if (partition != null && partition.isWaitingForDisk()) {
                 atDisk.add(key);
             } else {
                 atDisk.remove(key);

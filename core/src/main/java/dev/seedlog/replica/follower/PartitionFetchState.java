@@ -43,7 +43,7 @@ enum PartitionFetchState {
     }
 
     /** Whether the local disk ends this wait, so that the partition will soon be fetched again. */
-    boolean isAtDisk() {
+    boolean isWaitingForDisk() {
         return switch (this) {
             case TRUNCATING, ALLOWING_GAPS, RESTARTING_AT_BATCH, RESTARTING_AT_SNAPSHOT, INSTALLING_PRODUCERS -> true;
             case FETCHING, LOCATING, BACKING_OFF, FAILED -> false;

@@ -84,7 +84,7 @@ final class BatchPreparation {
                 rewrite(untilWork - validator.work());
             }
         } catch (BadBatchException e) {
-            logIfOfMemory(e.error(), e.getMessage());
+            logIfOutOfMemory(e.error(), e.getMessage());
             rejection = AppendOutcome.rejected(e.error().errorCode(), e.getMessage());
         }
         long work = validator.work() + (rewriter == null ? 0 : rewriter.work());
@@ -99,7 +99,7 @@ final class BatchPreparation {
             return;
         }
         if (!validation.isValid()) {
-            logIfOfMemory(validation.error(), validation.message());
+            logIfOutOfMemory(validation.error(), validation.message());
             rejection = AppendOutcome.rejected(validation.error().errorCode(), validation.message(),
                     validation.defects());
         } else if (validation.rewriteNeeded()) {
@@ -111,7 +111,7 @@ final class BatchPreparation {
         }
     }
 
-    private void logIfOfMemory(BatchError error, @Nullable String message) {
+    private void logIfOutOfMemory(BatchError error, @Nullable String message) {
         if (error.isOfMemory()) {
             withoutMemory.add(clock.nanoTime(), "Rejected a batch with " + error.errorCode(),
                     " for topic " + topic + ": " + message);

@@ -225,7 +225,7 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /** Whether another ISR member may be whole, and so can serve the records that this log cannot read. */
-    public boolean hasWholeFollower() {
+    public boolean hasUndamagedFollower() {
         for (FollowerProgress follower : replicas.followers()) {
             if (replicas.isCommitted(follower.brokerId()) && !isKnownDamaged(follower.brokerId())) {
                 return true;

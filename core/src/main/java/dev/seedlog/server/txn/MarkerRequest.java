@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** The markers in one request to a broker. */
 final class MarkerRequest {
 
-    private static final byte SECOND_PROTOCOL = 2;
+    private static final byte TRANSACTION_V2 = 2;
 
     private final Map<PendingMarkers, List<TopicPartition>> partitions = new LinkedHashMap<>();
 
@@ -47,7 +47,7 @@ final class MarkerRequest {
         return WriteTxnMarkersRequest.WritableTxnMarker.builder().producerId(transaction.producer().id())
                 .producerEpoch(transaction.producer().epoch()).transactionResult(transaction.isCommitted())
                 .coordinatorEpoch(markers.coordinatorEpoch()).topics(topics)
-                .transactionVersion(transaction.isOfSecondProtocol() ? SECOND_PROTOCOL : 0).build();
+                .transactionVersion(transaction.usesTransactionV2() ? TRANSACTION_V2 : 0).build();
     }
 
     /** Records which partitions have their markers. Returns the transactions that need a retry for the others. */

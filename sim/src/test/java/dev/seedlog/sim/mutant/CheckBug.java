@@ -134,7 +134,7 @@ enum CheckBug {
     UNKNOWN_EPOCH_SHARED("divergent-replica", VerdictOfSeed.ALL, ClusterBug.UNKNOWN_EPOCH_SHARED.bug()),
     /** A quorum leader resigns although a majority fetches from it. */
     MAJORITY_OVERLOOKED("repeated-elections", VerdictOfSeed.ALL,
-            Bug.in("raft.Leading", "noteSignOfLife/2", PlantedBugs.Nothing.class)),
+            Bug.in("raft.Leading", "updateCheckQuorum/2", PlantedBugs.Nothing.class)),
     /** The batch after the one with the largest timestamp is returned. */
     LARGEST_TIMESTAMP_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
             Bug.in("log.segment.Segment", "maxTimestampOffset/0", PlantedBugs.OneMore.class)),

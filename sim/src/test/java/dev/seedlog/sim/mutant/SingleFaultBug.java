@@ -5,7 +5,7 @@ enum SingleFaultBug {
     /** A retried batch that is already in the log gets an error instead of its first response. */
     DUPLICATE_REJECTED(Mutant.DUPLICATE_REJECTED.bug()),
     /** Recovery keeps a torn end and appends after it. */
-    TORN_END_KEPT(Bug.in("log.recovery.SegmentRecovery", "cut/1", PlantedBugs.Nothing.class)),
+    TORN_END_KEPT(Bug.in("log.recovery.SegmentRecovery", "truncateInSegment/1", PlantedBugs.Nothing.class)),
     /** A flush does not cover the names of new files and the topic id. */
     NAMES_NOT_FLUSHED(Bug.in("log.FlushTracker", "flushNewNames/1", PlantedBugs.Nothing.class)),
     /** Everything that a killed process has written is treated as flushed. */
