@@ -56,7 +56,7 @@ final class LogTruncation {
     /** The damage that the pending truncation has met. */
     private @Nullable CorruptFileException obstacle;
 
-    /** {@code onTruncated} is called when one is durable. */
+    /** {@code onTruncated} is called when a truncation is durable. */
     LogTruncation(LogState log, FlushTracker flushes, LogAppender appender, Retention retention, Runnable onTruncated) {
         this.log = log;
         this.flushes = flushes;

@@ -131,7 +131,8 @@ final class Leading {
         }
     }
 
-    private boolean hasNewRecordsOrHighWatermark(LeaderState leader, RaftRequest.Fetch request, long knownHighWatermark) {
+    private boolean hasNewRecordsOrHighWatermark(LeaderState leader, RaftRequest.Fetch request,
+            long knownHighWatermark) {
         // A replica that sends its high watermark gets a response when the leader's advances (KIP-1166).
         return state.log.endOffset() > request.fetchOffset() || leader.highWatermark > knownHighWatermark;
     }
@@ -229,7 +230,8 @@ final class Leading {
         long next = RaftOutput.NO_DEADLINE;
         List<LeaderState.ParkedFetch> woken = new ArrayList<>();
         for (LeaderState.ParkedFetch fetch : leader.parked.values()) {
-            if (hasNewRecordsOrHighWatermark(leader, fetch.request(), fetch.knownHighWatermark()) || state.isDue(fetch.deadline())) {
+            if (hasNewRecordsOrHighWatermark(leader, fetch.request(), fetch.knownHighWatermark())
+                    || state.isDue(fetch.deadline())) {
                 woken.add(fetch);
             } else {
                 next = Math.min(next, fetch.deadline());

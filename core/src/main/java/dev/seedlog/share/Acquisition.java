@@ -88,7 +88,7 @@ public final class Acquisition {
 
     /** Acquires from one range of available offsets, and returns the offset after those that it has dealt with. */
     private long acquireFrom(long from, long batchLastOffset) {
-        OffsetRange range = records.rangeAt(from);
+        InFlightRange range = records.rangeAt(from);
         int deliveryCount = range == null ? 0 : range.deliveryCount;
         long last = Math.min(batchLastOffset, range == null ? from + MAX_NEW_OFFSETS_OF_BATCH - 1 : range.lastOffset);
         if (deliveryCount >= rules.deliveryLimit()) {

@@ -67,7 +67,7 @@ public final class InFlightRecords {
         ranges = new OffsetRanges(startOffset);
         writtenStartOffset = startOffset;
         for (StateBatch batch : StateBatch.merge(stored, List.of(), startOffset)) {
-            OffsetRange range = ranges.exactly(batch.firstOffset(), batch.lastOffset()).get(0);
+            InFlightRange range = ranges.exactly(batch.firstOffset(), batch.lastOffset()).get(0);
             range.state = batch.state();
             range.deliveryCount = batch.deliveryCount();
             range.cohortSize = range.size();
@@ -103,7 +103,7 @@ public final class InFlightRecords {
 
     /** Like {@link #nextOffset(DeliveryRules)}, but not below {@code from}. */
     long nextOffset(long from, DeliveryRules rules) {
-        for (OffsetRange range : ranges.from(from)) {
+        for (InFlightRange range : ranges.from(from)) {
             if (range.state == RecordState.AVAILABLE && range.change <= writtenChange) {
                 return Math.max(from, range.firstOffset);
             }
@@ -117,13 +117,13 @@ public final class InFlightRecords {
     }
 
     /** The range that contains an offset; null beyond the end. */
-    @Nullable OffsetRange rangeAt(long offset) {
+    @Nullable InFlightRange rangeAt(long offset) {
         return offset < endOffset() ? ranges.from(offset).get(0) : null;
     }
 
     /** Locks available offsets. */
     void lock(long firstOffset, long lastOffset, String memberId, long deadlineNanos) {
-        for (OffsetRange range : ranges.exactly(firstOffset, lastOffset)) {
+        for (InFlightRange range : ranges.exactly(firstOffset, lastOffset)) {
             Invariant.check(range.state == RecordState.AVAILABLE, "share-one-lock",
                     "a record that is not available gets a lock");
             range.state = RecordState.ACQUIRED;
@@ -136,7 +136,7 @@ public final class InFlightRecords {
 
     /** Gives the available ones of these offsets another state, without a delivery. */
     void skip(long firstOffset, long lastOffset, RecordState state) {
-        for (OffsetRange range : ranges.exactly(firstOffset, lastOffset)) {
+        for (InFlightRange range : ranges.exactly(firstOffset, lastOffset)) {
             if (range.state == RecordState.AVAILABLE) {
                 change(range, state);
             }
@@ -159,7 +159,7 @@ public final class InFlightRecords {
             }
         }
         for (Acknowledgement each : acknowledgements) {
-            for (OffsetRange range : ranges.exactly(each.firstOffset(), each.lastOffset())) {
+            for (InFlightRange range : ranges.exactly(each.firstOffset(), each.lastOffset())) {
                 switch (each.type()) {
                     case GAP -> change(range, RecordState.ARCHIVED);
                     case ACCEPT -> change(range, RecordState.ACKNOWLEDGED);
@@ -182,7 +182,7 @@ public final class InFlightRecords {
         } else if (each.type() == AcknowledgeType.RENEW && !rules.mayRenew()) {
             throw invalidState("Renewing acquisition locks is not enabled for the group.");
         }
-        for (OffsetRange range : ranges.from(each.firstOffset())) {
+        for (InFlightRange range : ranges.from(each.firstOffset())) {
             if (range.firstOffset > each.lastOffset()) {
                 break;
             } else if (!memberId.equals(range.memberId)) {
@@ -206,9 +206,9 @@ public final class InFlightRecords {
         return releaseIf(range -> range.deadlineNanos <= nowNanos, rules);
     }
 
-    private long releaseIf(Predicate<OffsetRange> isReleased, DeliveryRules rules) {
+    private long releaseIf(Predicate<InFlightRange> isReleased, DeliveryRules rules) {
         long count = 0;
-        for (OffsetRange range : ranges.all()) {
+        for (InFlightRange range : ranges.all()) {
             if (range.state == RecordState.ACQUIRED && isReleased.test(range)) {
                 release(range, rules);
                 count += range.size();
@@ -218,14 +218,14 @@ public final class InFlightRecords {
         return count;
     }
 
-    private void release(OffsetRange range, DeliveryRules rules) {
+    private void release(InFlightRange range, DeliveryRules rules) {
         change(range, range.deliveryCount < rules.deliveryLimit() ? RecordState.AVAILABLE : rules.failedState());
     }
 
     /** The time at which the first lock expires, or {@link #NONE}. */
     public long nextDeadlineNanos() {
         long deadlineNanos = NONE;
-        for (OffsetRange range : ranges.all()) {
+        for (InFlightRange range : ranges.all()) {
             if (range.state == RecordState.ACQUIRED) {
                 deadlineNanos = Math.min(deadlineNanos, range.deadlineNanos);
             }
@@ -235,7 +235,7 @@ public final class InFlightRecords {
 
     /** Archives the records that the log has deleted, also locked ones. Dead letters are still written. */
     public void archiveBelow(long logStartOffset) {
-        for (OffsetRange range : ranges.exactly(startOffset(), logStartOffset - 1)) {
+        for (InFlightRange range : ranges.exactly(startOffset(), logStartOffset - 1)) {
             if (range.state == RecordState.AVAILABLE || range.state == RecordState.ACQUIRED) {
                 change(range, RecordState.ARCHIVED);
             }
@@ -245,7 +245,7 @@ public final class InFlightRecords {
 
     /** The first records that are stored as ARCHIVING; null if there are none. */
     public @Nullable DeadLetters nextDeadLetters(DeliveryRules rules) {
-        for (OffsetRange range : ranges.all()) {
+        for (InFlightRange range : ranges.all()) {
             if (range.state == RecordState.ARCHIVING && range.change <= writtenChange) {
                 // The stored state has no cause.
                 return new DeadLetters(range.firstOffset, range.lastOffset, range.deliveryCount,
@@ -261,7 +261,7 @@ public final class InFlightRecords {
         compact();
     }
 
-    private void change(OffsetRange range, RecordState state) {
+    private void change(InFlightRange range, RecordState state) {
         range.state = state;
         range.memberId = null;
         range.change = ++lastChange;
@@ -284,7 +284,7 @@ public final class InFlightRecords {
     /** The number of records from the start offset on that are done. */
     public long deliveryCompleteCount() {
         long count = 0;
-        for (OffsetRange range : ranges.all()) {
+        for (InFlightRange range : ranges.all()) {
             count += range.state.isFinal() ? range.size() : 0;
         }
         return count;
@@ -293,7 +293,7 @@ public final class InFlightRecords {
     /** All changes that are not stored yet. */
     public Write unwritten() {
         List<StateBatch> batches = new ArrayList<>(0);
-        for (OffsetRange range : ranges.all()) {
+        for (InFlightRange range : ranges.all()) {
             if (range.change > writtenChange) {
                 batches.add(range.toBatch());
             }

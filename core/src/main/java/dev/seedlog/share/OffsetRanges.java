@@ -6,7 +6,7 @@ import java.util.List;
 /** The ranges that cover all offsets from a start to an end, without gaps. A change costs their number at most. */
 final class OffsetRanges {
 
-    private final ArrayList<OffsetRange> ranges = new ArrayList<>(0);
+    private final ArrayList<InFlightRange> ranges = new ArrayList<>(0);
     private long startOffset;
 
     OffsetRanges(long startOffset) {
@@ -22,12 +22,12 @@ final class OffsetRanges {
         return ranges.isEmpty() ? startOffset : ranges.get(ranges.size() - 1).lastOffset + 1;
     }
 
-    List<OffsetRange> all() {
+    List<InFlightRange> all() {
         return ranges;
     }
 
     /** The ranges from the one that contains an offset on. The view ends with the next change. */
-    List<OffsetRange> from(long offset) {
+    List<InFlightRange> from(long offset) {
         return ranges.subList(indexOf(offset), ranges.size());
     }
 
@@ -35,12 +35,12 @@ final class OffsetRanges {
      * The ranges that cover exactly these offsets, as far as they are not below the start. Offsets beyond the end are
      * added as available ones. The view ends with the next change.
      */
-    List<OffsetRange> exactly(long firstOffset, long lastOffset) {
+    List<InFlightRange> exactly(long firstOffset, long lastOffset) {
         if (lastOffset < Math.max(firstOffset, startOffset)) {
             return List.of();
         }
         if (lastOffset >= endOffset()) {
-            ranges.add(new OffsetRange(endOffset(), lastOffset, RecordState.AVAILABLE, 0));
+            ranges.add(new InFlightRange(endOffset(), lastOffset, RecordState.AVAILABLE, 0));
         }
         int from = splitAt(Math.max(firstOffset, startOffset));
         return ranges.subList(from, splitAt(lastOffset + 1));
@@ -79,7 +79,7 @@ final class OffsetRanges {
     /** Advances the start over the records that are done, and joins neighbours that are alike. */
     void compact(long writtenChange) {
         int kept = 0;
-        for (OffsetRange range : ranges) {
+        for (InFlightRange range : ranges) {
             if (kept == 0 && range.state.isFinal()) {
                 startOffset = range.lastOffset + 1;
             } else if (kept == 0 || !ranges.get(kept - 1).tryAbsorb(range, writtenChange)) {

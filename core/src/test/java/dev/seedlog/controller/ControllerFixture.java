@@ -19,7 +19,7 @@ import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MemoryLog;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.metadata.BootstrapRecords;
 import dev.seedlog.metadata.ImageLoader;
@@ -195,13 +195,14 @@ public final class ControllerFixture {
         return rejection(command(call, request, call.api().highestVersion()));
     }
 
-    public <Q extends WireMessage, A extends WireMessage> Recorder<A> submit(ControllerCall<Q, A> call, Q request) {
+    public <Q extends WireMessage, A extends WireMessage> RecordingReply<A> submit(ControllerCall<Q, A> call,
+            Q request) {
         return submit(command(call, request, call.api().highestVersion()));
     }
 
     /** Returns the response after the commit. Checks that the log has the same state as the controller. */
     public <A> A respond(Command<MetadataRecord, A> command) {
-        Recorder<A> reply = submit(command);
+        RecordingReply<A> reply = submit(command);
         commit();
         verify();
         return reply.response();
@@ -215,13 +216,13 @@ public final class ControllerFixture {
     }
 
     private <A> Rejection rejected(Command<MetadataRecord, A> command) {
-        Recorder<A> reply = submit(command);
+        RecordingReply<A> reply = submit(command);
         commit();
         return reply.rejection();
     }
 
-    public <A> Recorder<A> submit(Command<MetadataRecord, A> command) {
-        Recorder<A> reply = new Recorder<>();
+    public <A> RecordingReply<A> submit(Command<MetadataRecord, A> command) {
+        RecordingReply<A> reply = new RecordingReply<>();
         host.submit(command, clock.nanoTime() + 30_000_000_000L, reply);
         return reply;
     }

@@ -9,7 +9,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.node.AllocateProducerIdsHandler;
 import dev.seedlog.controller.node.NodeRegistrationHandler;
 import dev.seedlog.controller.topic.CreateTopicsHandler;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
@@ -86,7 +86,7 @@ class ControllerTest {
     void lossOfLeadershipDiscardsUncommittedState() {
         cluster.brokers(1);
         MetadataImage committed = cluster.image();
-        Recorder<CreateTopicsResponse> waiting = cluster.submit(CreateTopicsHandler.CALL,
+        RecordingReply<CreateTopicsResponse> waiting = cluster.submit(CreateTopicsHandler.CALL,
                 CreateTopicsRequest.builder().topics(List.of(topic("orders", 1, 1).build())).build());
         cluster.host.end();
         assertEquals(ErrorCode.NOT_CONTROLLER, waiting.rejection().error());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.RejectedException;
 import dev.seedlog.record.BatchBuilder;
 import dev.seedlog.record.Compression;
@@ -51,7 +51,7 @@ class CoordinatorRuntimeTest {
     @Test
     void aCommitGetsAResponseAtTheEndOfTheTurnThatWritesIt() {
         partition.lead().turns();
-        Recorder<OffsetCommitResponse> commit = partition.commit("orders", 42);
+        RecordingReply<OffsetCommitResponse> commit = partition.commit("orders", 42);
         assertFalse(commit.isDone());
         partition.endTurn();
         assertEquals(0, commit.response().topics().get(0).partitions().get(0).errorCode());
@@ -62,7 +62,7 @@ class CoordinatorRuntimeTest {
     @Test
     void aReelectedCoordinatorDropsRequestsOfItsFormerEpoch() {
         partition.withFollower(true).lead().turns();
-        Recorder<OffsetCommitResponse> pending = partition.commit("orders", 42);
+        RecordingReply<OffsetCommitResponse> pending = partition.commit("orders", 42);
         partition.endTurn();
         assertFalse(pending.isDone(), "the follower has not fetched the record");
         partition.resign();
@@ -78,7 +78,7 @@ class CoordinatorRuntimeTest {
     @Test
     void aReplacedCoordinatorFencesNoProducer() {
         partition.lead().turns();
-        Recorder<Void> fenced = new Recorder<>();
+        RecordingReply<Void> fenced = new RecordingReply<>();
         partition.coordinators().submit(LedPartition.GROUP, machine -> at -> {
             throw new RejectedException(ErrorCode.PRODUCER_FENCED, null);
         }, fenced);
@@ -104,7 +104,7 @@ class CoordinatorRuntimeTest {
         partition.lead().turns();
         partition.commit("orders", 42);
         partition.endTurn();
-        Recorder<OffsetCommitResponse> waiting = partition.commit("orders", 43);
+        RecordingReply<OffsetCommitResponse> waiting = partition.commit("orders", 43);
         partition.lead();
         assertEquals(1, waiting.response().topics().size(), "queued records are written before the epoch ends");
         assertEquals(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, partition.commit("orders", 44).rejection().error());

@@ -18,7 +18,7 @@ import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.machine.EntrySizes;
 import dev.seedlog.machine.FakeClock;
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.metadata.MetadataDelta;
 import dev.seedlog.metadata.MetadataImage;
@@ -205,17 +205,17 @@ final class LedPartition {
         return this;
     }
 
-    Recorder<OffsetCommitResponse> commit(String topic, long offset) {
+    RecordingReply<OffsetCommitResponse> commit(String topic, long offset) {
         OffsetCommitRequest request = commitRequest(topic, offset);
-        Recorder<OffsetCommitResponse> reply = new Recorder<>();
+        RecordingReply<OffsetCommitResponse> reply = new RecordingReply<>();
         coordinators.submit(GROUP, groups -> groups.commit(request, (short) 9), reply);
         return reply;
     }
 
     /** Commits an offset in a transaction of a verified producer. */
-    Recorder<OffsetCommitResponse> commitInTransaction(ProducerIdAndEpoch producer, String topic, long offset) {
+    RecordingReply<OffsetCommitResponse> commitInTransaction(ProducerIdAndEpoch producer, String topic, long offset) {
         OffsetCommitRequest request = commitRequest(topic, offset);
-        Recorder<OffsetCommitResponse> reply = new Recorder<>();
+        RecordingReply<OffsetCommitResponse> reply = new RecordingReply<>();
         coordinators.submitInTransaction(GROUP, producer, groups -> groups.commitInTransaction(request, producer),
                 reply);
         endTurn();
@@ -232,8 +232,8 @@ final class LedPartition {
     }
 
     /** Writes a marker, as the transaction coordinator does. */
-    Recorder<ErrorCode> end(ProducerIdAndEpoch producer, boolean commit) {
-        Recorder<ErrorCode> reply = new Recorder<>();
+    RecordingReply<ErrorCode> end(ProducerIdAndEpoch producer, boolean commit) {
+        RecordingReply<ErrorCode> reply = new RecordingReply<>();
         coordinators.endTransaction(0, new TransactionMarker(producer.id(), (short) (producer.epoch() + 1), commit, 0,
                 2), reply);
         return reply;
@@ -245,16 +245,16 @@ final class LedPartition {
                 .errorCode() != ErrorCode.UNSTABLE_OFFSET_COMMIT.code();
     }
 
-    Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic) {
+    RecordingReply<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic) {
         return fetching(topic, false);
     }
 
-    private Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic, boolean requireStable) {
+    private RecordingReply<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic, boolean requireStable) {
         var request = OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(GROUP).topics(List.of(
                 OffsetFetchRequest.OffsetFetchRequestTopics.builder().name(topic).topicId(id(topic))
                         .partitionIndexes(List.of(0)).build()))
                 .build();
-        Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> reply = new Recorder<>();
+        RecordingReply<OffsetFetchResponse.OffsetFetchResponseGroup> reply = new RecordingReply<>();
         coordinators.submit(GROUP, groups -> groups.fetch(request, requireStable), reply);
         endTurn();
         return reply;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.log.Batches;
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.replica.leader.Acks;
 import dev.seedlog.replica.leader.TransactionMarker;
 import dev.seedlog.replica.leader.TransactionVerification;
@@ -30,7 +30,7 @@ class ProducerIdFloodTest {
     void markersOfUnknownProducersAreCommittedAndNotRemembered() {
         partition.commitInTransaction(producer(100), "orders", 6);
         for (int id = 0; id < 3 * MAX_PRODUCERS; id++) {
-            Recorder<ErrorCode> end = partition.end(producer(id), id % 2 == 0);
+            RecordingReply<ErrorCode> end = partition.end(producer(id), id % 2 == 0);
             assertFalse(end.isDone(), "only a commit proves that this broker is still the leader");
             partition.endTurn();
             assertEquals(ErrorCode.NONE, end.response());

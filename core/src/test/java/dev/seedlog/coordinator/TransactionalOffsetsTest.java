@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class TransactionalOffsetsTest {
     @Test
     void aMarkerGetsAResponseWhenItsOffsetsCount() {
         partition.commitInTransaction(PRODUCER, "orders", 6);
-        Recorder<ErrorCode> end = partition.end(PRODUCER, true);
+        RecordingReply<ErrorCode> end = partition.end(PRODUCER, true);
         assertFalse(end.isDone(), "the marker is not committed yet");
         partition.endTurn();
         assertEquals(ErrorCode.NONE, end.response());

@@ -2,7 +2,7 @@ package dev.seedlog.group;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.classic.EmbeddedProtocol;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.message.ConsumerProtocolAssignment;
 import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import dev.seedlog.wire.message.JoinGroupResponse;
@@ -28,7 +28,7 @@ final class ClassicConsumer {
         return this;
     }
 
-    Recorder<JoinGroupResponse> join() {
+    RecordingReply<JoinGroupResponse> join() {
         return participant.knowsOnly("cooperative-sticky", EmbeddedProtocol.write(ConsumerProtocolSubscription.builder()
                 .topics(List.of(topic)).ownedPartitions(List.of(
                         ConsumerProtocolSubscription.TopicPartition.builder().topic("orders").partitions(owned)
@@ -52,7 +52,7 @@ final class ClassicConsumer {
                 .memberId(participant.memberId()).assignment(assignment).build()), "consumer", "cooperative-sticky"));
     }
 
-    ClassicConsumer hears(Recorder<SyncGroupResponse> reply) {
+    ClassicConsumer hears(RecordingReply<SyncGroupResponse> reply) {
         assigned = EmbeddedProtocol.assignment(reply.response().assignment()).assignedPartitions().stream()
                 .flatMap(each -> each.partitions().stream()).toList();
         owned = Stream.concat(owned.stream(), assigned.stream()).distinct().toList();

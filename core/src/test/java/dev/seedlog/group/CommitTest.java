@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
@@ -47,7 +47,7 @@ class CommitTest {
     void membersCommitWhileARebalanceIsPreparedButNotWhileItCompletes() {
         stable();
         Participant bob = story.participant("bob");
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         assertEquals(ErrorCode.NONE, ada.commit("orders", 6));
         Participant before = ada.twin();
         ada.hears(ada.join());
@@ -80,8 +80,8 @@ class CommitTest {
     @Test
     void aCommitIsAcknowledgedAndReadOnceItIsCommitted() {
         story.holdCommits();
-        Recorder<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
-        Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetch = story.fetching("orders");
+        RecordingReply<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
+        RecordingReply<OffsetFetchResponse.OffsetFetchResponseGroup> fetch = story.fetching("orders");
         assertFalse(commit.isDone());
         assertFalse(fetch.isDone());
         story.commit();
@@ -92,7 +92,7 @@ class CommitTest {
     @Test
     void aCommitThatTimedOutCanStillSucceed() {
         story.holdCommits();
-        Recorder<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
+        RecordingReply<OffsetCommitResponse> commit = ada.committing("orders", 9, "");
         story.pass(GroupStory.COMMIT_TIMEOUT_MS + 100);
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, commit.rejection().error());
         story.commit();
@@ -109,12 +109,12 @@ class CommitTest {
     @Test
     void theLeaderRetriesAnAssignmentAfterARejectedAppend() {
         Participant bob = story.participant("bob");
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
-        Recorder<SyncGroupResponse> waiting = bob.sync();
+        RecordingReply<SyncGroupResponse> waiting = bob.sync();
         story.log.reject(Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE));
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, ada.sync(Map.of(ada, "p0")).rejection().error());
         assertFalse(waiting.isDone(), "the followers wait until the leader retries");
@@ -138,18 +138,18 @@ class CommitTest {
     @Test
     void aRepeatedSyncGetsAnAssignmentWhoseCommitTimedOut() {
         Participant bob = story.participant("bob");
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
-        Recorder<SyncGroupResponse> follower = bob.sync();
+        RecordingReply<SyncGroupResponse> follower = bob.sync();
         story.holdCommits();
-        Recorder<SyncGroupResponse> leader = ada.sync(Map.of(ada, "p0", bob, "p1"));
+        RecordingReply<SyncGroupResponse> leader = ada.sync(Map.of(ada, "p0", bob, "p1"));
         story.pass(GroupStory.COMMIT_TIMEOUT_MS + 100);
         assertTrue(leader.isRejected());
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, follower.rejection().error());
-        Recorder<SyncGroupResponse> again = bob.sync();
+        RecordingReply<SyncGroupResponse> again = bob.sync();
         assertFalse(again.isDone());
         story.commit();
         assertEquals("p1", GroupStory.text(again.response().assignment()));
@@ -163,8 +163,8 @@ class CommitTest {
         assertEquals(ErrorCode.NONE, ada.heartbeat());
     }
 
-    private Recorder<JoinGroupResponse> joined() {
-        Recorder<JoinGroupResponse> join = ada.joinWithId();
+    private RecordingReply<JoinGroupResponse> joined() {
+        RecordingReply<JoinGroupResponse> join = ada.joinWithId();
         story.pass(GroupStory.DELAY_MS);
         return join;
     }

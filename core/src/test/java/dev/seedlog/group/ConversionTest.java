@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.classic.EmbeddedProtocol;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import dev.seedlog.wire.message.JoinGroupResponse;
@@ -26,7 +26,7 @@ class ConversionTest {
     }
 
     private void startClassicGroup(BufferSlice userData) {
-        Recorder<JoinGroupResponse> joined = old.join();
+        RecordingReply<JoinGroupResponse> joined = old.join();
         story.pass(2 * GroupStory.DELAY_MS);
         old.participant.hears(joined);
         old.assignToItself(userData, 0, 1);
@@ -64,7 +64,7 @@ class ConversionTest {
         startClassicGroup(null);
         old.participant.hears(old.join());
         // This join interrupts the generation, so the classic group forgets its assignment.
-        Recorder<JoinGroupResponse> waiting = new ClassicConsumer(story, "late").join();
+        RecordingReply<JoinGroupResponse> waiting = new ClassicConsumer(story, "late").join();
 
         assertEquals("", modern.heartbeat().assigned());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, Participant.rejectionOf(waiting));

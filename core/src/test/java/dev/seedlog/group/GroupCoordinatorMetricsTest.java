@@ -2,7 +2,7 @@ package dev.seedlog.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.metric.MetricNumbers;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.message.JoinGroupResponse;
@@ -24,7 +24,7 @@ class GroupCoordinatorMetricsTest {
     }
 
     private void rebalance() {
-        Recorder<JoinGroupResponse> join = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> join = ada.joinWithId();
         story.pass(GroupStory.DELAY_MS);
         ada.hears(join);
         assertCount(0, "group-completed-rebalance");

@@ -3,7 +3,7 @@ package dev.seedlog.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.JoinGroupResponse;
@@ -137,7 +137,7 @@ class GroupExpirationTest {
 
     @Test
     void describesMembersAndTheMetadataOfStableGroups() {
-        Recorder<JoinGroupResponse> join = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> join = ada.joinWithId();
         DescribeGroupsResponse.DescribedGroup joining = story.describing(GroupStory.GROUP, true).response();
         assertEquals("PreparingRebalance", joining.groupState());
         assertEquals(0, joining.members().get(0).memberMetadata().lengthBytes());
@@ -165,18 +165,19 @@ class GroupExpirationTest {
         assertTrue(fresh.errorMessage().contains("nobody"));
     }
 
-    private Recorder<OffsetDeleteResponse> deleting(String topic) {
+    private RecordingReply<OffsetDeleteResponse> deleting(String topic) {
         OffsetDeleteRequest request = OffsetDeleteRequest.builder().groupId(GroupStory.GROUP).topics(List.of(
                 OffsetDeleteRequest.OffsetDeleteRequestTopic.builder().name(topic).partitions(List.of(
                         OffsetDeleteRequest.OffsetDeleteRequestPartition.builder().partitionIndex(0).build()))
                         .build()))
                 .build();
-        Recorder<OffsetDeleteResponse> reply = story.submit(groups -> groups.deleteOffsets(request));
+        RecordingReply<OffsetDeleteResponse> reply = story.submit(groups -> groups.deleteOffsets(request));
         story.settle();
         return reply;
     }
 
-    private static OffsetDeleteResponse.OffsetDeleteResponsePartition partition(Recorder<OffsetDeleteResponse> reply) {
+    private static OffsetDeleteResponse.OffsetDeleteResponsePartition partition(
+            RecordingReply<OffsetDeleteResponse> reply) {
         return reply.response().topics().get(0).partitions().get(0);
     }
 
@@ -188,7 +189,7 @@ class GroupExpirationTest {
     }
 
     private void stable() {
-        Recorder<JoinGroupResponse> join = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> join = ada.joinWithId();
         story.pass(GroupStory.DELAY_MS);
         ada.hears(join);
         ada.sync(Map.of(ada, "p0"));

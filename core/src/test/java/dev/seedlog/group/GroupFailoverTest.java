@@ -4,7 +4,7 @@ import static dev.seedlog.group.GroupStory.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
 import dev.seedlog.wire.message.JoinGroupResponse;
@@ -44,13 +44,13 @@ class GroupFailoverTest {
 
     @Test
     void failoverCompletesPendingRequestsWithErrors() {
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
-        Recorder<SyncGroupResponse> sync = bob.sync();
-        Recorder<JoinGroupResponse> join = story.participant("eve").joinVersion(3).join();
+        RecordingReply<SyncGroupResponse> sync = bob.sync();
+        RecordingReply<JoinGroupResponse> join = story.participant("eve").joinVersion(3).join();
         story.failOver();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, sync.rejection().error());
         assertEquals(ErrorCode.NOT_COORDINATOR, join.rejection().error());
@@ -61,13 +61,13 @@ class GroupFailoverTest {
     void failoverDiscardsUncommittedAssignments() {
         stable();
         bob.knowsOnly("range", GroupStory.subscription("orders", "refunds"));
-        Recorder<JoinGroupResponse> second = bob.join();
+        RecordingReply<JoinGroupResponse> second = bob.join();
         Participant adaBefore = ada.twin();
         ada.hears(ada.join());
         bob.hears(second);
         story.holdCommits();
-        Recorder<SyncGroupResponse> follower = bob.sync();
-        Recorder<SyncGroupResponse> leader = ada.sync(Map.of(ada, "all"));
+        RecordingReply<SyncGroupResponse> follower = bob.sync();
+        RecordingReply<SyncGroupResponse> leader = ada.sync(Map.of(ada, "all"));
         story.failOver();
         story.commit();
         assertEquals(ErrorCode.NOT_COORDINATOR, leader.rejection().error());
@@ -80,7 +80,7 @@ class GroupFailoverTest {
     void failoverKeepsTheNewestSubscriptions() {
         stable();
         bob.knowsOnly("range", GroupStory.subscription("refunds")).rebalanceMs(7_000);
-        Recorder<JoinGroupResponse> second = bob.join();
+        RecordingReply<JoinGroupResponse> second = bob.join();
         ada.hears(ada.join());
         bob.hears(second);
         ada.sync(Map.of(ada, "p0", bob, "p1"));
@@ -103,7 +103,7 @@ class GroupFailoverTest {
     @Test
     void failoverDiscardsAPreparedRebalance() {
         stable();
-        Recorder<JoinGroupResponse> join = ada.join();
+        RecordingReply<JoinGroupResponse> join = ada.join();
         assertFalse(join.isDone());
         story.failOver();
         assertEquals(ErrorCode.NOT_COORDINATOR, join.rejection().error());
@@ -111,8 +111,8 @@ class GroupFailoverTest {
     }
 
     private void stable() {
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
         ada.hears(first);
         bob.hears(second);

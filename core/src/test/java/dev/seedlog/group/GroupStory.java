@@ -22,7 +22,7 @@ import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MachineState;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.machine.UserBudget;
 import dev.seedlog.metadata.MetadataDelta;
@@ -119,8 +119,8 @@ final class GroupStory {
     }
 
     /** Submits a command to the group machine. */
-    <A> Recorder<A> submit(Function<GroupMachine, Command<GroupRecord, A>> command) {
-        Recorder<A> reply = new Recorder<>();
+    <A> RecordingReply<A> submit(Function<GroupMachine, Command<GroupRecord, A>> command) {
+        RecordingReply<A> reply = new RecordingReply<>();
         host.submit(command.apply(machine), clock.nanoTime() + COMMIT_TIMEOUT_MS * 1_000_000L, reply);
         return reply;
     }
@@ -193,7 +193,7 @@ final class GroupStory {
         }
     }
 
-    Recorder<DescribeGroupsResponse.DescribedGroup> describing(String groupId, boolean knowsNotFound) {
+    RecordingReply<DescribeGroupsResponse.DescribedGroup> describing(String groupId, boolean knowsNotFound) {
         var reply = submit(groups -> groups.of(ClassicGroups.class).describe(groupId, knowsNotFound));
         settle();
         return reply;
@@ -231,7 +231,7 @@ final class GroupStory {
         return fetching(topic).response().topics().get(0).partitions().get(0).committedOffset();
     }
 
-    Recorder<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic) {
+    RecordingReply<OffsetFetchResponse.OffsetFetchResponseGroup> fetching(String topic) {
         var request = OffsetFetchRequest.OffsetFetchRequestGroup.builder().groupId(GROUP).topics(List.of(
                 OffsetFetchRequest.OffsetFetchRequestTopics.builder().name(topic).partitionIndexes(List.of(0))
                         .build()))
@@ -242,7 +242,7 @@ final class GroupStory {
     }
 
     /** Commits an offset of partition 0 of a topic in the open transaction of a producer. */
-    Recorder<OffsetCommitResponse> commitInTransaction(long producerId, String topic, long offset) {
+    RecordingReply<OffsetCommitResponse> commitInTransaction(long producerId, String topic, long offset) {
         var request = OffsetCommitRequest.builder().groupId(GROUP).topics(List.of(
                 OffsetCommitRequest.OffsetCommitRequestTopic.builder().name(topic).partitions(List.of(
                         OffsetCommitRequest.OffsetCommitRequestPartition.builder().committedOffset(offset).build()))
@@ -260,11 +260,12 @@ final class GroupStory {
     }
 
     /** Deletes a topic; another one remains. */
-    Recorder<Void> deleteTopic(String topic, String remaining) {
+    RecordingReply<Void> deleteTopic(String topic, String remaining) {
         MetadataDelta delta = new MetadataDelta(MetadataImage.EMPTY, new RecordApplier(SupportedFeatures.CURRENT));
         delta.apply(MetadataRecord.of(TopicRecord.builder().name(remaining).topicId(new Uuid(9, 9)).build()), 1);
         MetadataImage image = delta.after();
-        Recorder<Void> reply = submit(groups -> at -> groups.topicsDeleted(new TreeSet<>(List.of(topic)), image, at));
+        RecordingReply<Void> reply =
+                submit(groups -> at -> groups.topicsDeleted(new TreeSet<>(List.of(topic)), image, at));
         settle();
         return reply;
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.group;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.OffsetCommitResponse;
@@ -24,7 +24,7 @@ final class GroupWorld {
 
     private final GroupStory story = new GroupStory();
     private final List<Client> clients = new ArrayList<>();
-    private final List<Recorder<?>> asked = new ArrayList<>();
+    private final List<RecordingReply<?>> asked = new ArrayList<>();
     /** The owners by the SyncGroup responses: generation and partition to member. */
     private final Map<String, String> owners = new HashMap<>();
     private int newestGeneration;
@@ -67,7 +67,7 @@ final class GroupWorld {
             }
         }
         clients.forEach(Client::listen);
-        asked.forEach(Recorder::isDone);
+        asked.forEach(RecordingReply::isDone);
     }
 
     /** Stops all failures. The group must become stable with all clients as members. */
@@ -93,7 +93,7 @@ final class GroupWorld {
         if (owned.size() != PARTITIONS) {
             throw new AssertionError("only these partitions have owners: " + owned);
         }
-        for (Recorder<?> each : asked) {
+        for (RecordingReply<?> each : asked) {
             if (!each.isDone()) {
                 throw new AssertionError("a request never got a response");
             }
@@ -105,8 +105,8 @@ final class GroupWorld {
         private final String name;
         private Participant participant;
         private Doing doing = Doing.OUTSIDE;
-        private Recorder<JoinGroupResponse> join;
-        private Recorder<SyncGroupResponse> sync;
+        private RecordingReply<JoinGroupResponse> join;
+        private RecordingReply<SyncGroupResponse> sync;
         private Set<String> owned = new HashSet<>();
         private List<String> others = List.of();
         private int mind;
@@ -145,7 +145,7 @@ final class GroupWorld {
 
         void beat() {
             if (doing == Doing.MEMBER || doing == Doing.JOINED) {
-                Recorder<ErrorCode> reply = keep(participant.beating());
+                RecordingReply<ErrorCode> reply = keep(participant.beating());
                 if (reply.isDone()) {
                     react(Participant.heartbeatError(reply));
                 }
@@ -155,15 +155,15 @@ final class GroupWorld {
         void commit() {
             if (doing == Doing.MEMBER) {
                 commitOf(participant.twin().generation(participant.generation() - 1));
-                Recorder<OffsetCommitResponse> reply = commitOf(participant);
+                RecordingReply<OffsetCommitResponse> reply = commitOf(participant);
                 if (reply.isDone()) {
                     react(Participant.outcome(reply));
                 }
             }
         }
 
-        private Recorder<OffsetCommitResponse> commitOf(Participant committer) {
-            Recorder<OffsetCommitResponse> reply = keep(committer.committing("orders", 1, ""));
+        private RecordingReply<OffsetCommitResponse> commitOf(Participant committer) {
+            RecordingReply<OffsetCommitResponse> reply = keep(committer.committing("orders", 1, ""));
             boolean old = committer.generation() >= 0 && committer.generation() < newestGeneration;
             if (old && reply.isDone() && Participant.outcome(reply) == ErrorCode.NONE) {
                 throw new AssertionError("a commit of generation " + committer.generation() + " was accepted");
@@ -263,7 +263,7 @@ final class GroupWorld {
         }
     }
 
-    private <A> Recorder<A> keep(Recorder<A> reply) {
+    private <A> RecordingReply<A> keep(RecordingReply<A> reply) {
         asked.add(reply);
         return reply;
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.SyncGroupResponse;
@@ -94,7 +94,7 @@ class MembershipTest {
         Participant bob = story.participant("bob");
         String promised = bob.join().response().memberId();
         assertEquals(ErrorCode.NONE, bob.leaveAs(promised, null));
-        Recorder<JoinGroupResponse> again = ada.join();
+        RecordingReply<JoinGroupResponse> again = ada.join();
         assertTrue(again.isDone(), "the rebalance does not wait for bob");
     }
 
@@ -109,7 +109,7 @@ class MembershipTest {
     void aFullGroupRejectsNewMembers() {
         GroupStory small = new GroupStory(1);
         Participant one = small.participant("one");
-        Recorder<JoinGroupResponse> join = one.joinWithId();
+        RecordingReply<JoinGroupResponse> join = one.joinWithId();
         Participant two = small.participant("two");
         assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), two.join().response().errorCode());
         small.pass(GroupStory.DELAY_MS);
@@ -120,8 +120,8 @@ class MembershipTest {
     @Test
     void aGroupAboveALoweredLimitKeepsTheFirstMembersToRejoin() {
         Participant bob = story.participant("bob");
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
@@ -130,7 +130,7 @@ class MembershipTest {
         story.failOver();
 
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, ada.heartbeat());
-        Recorder<JoinGroupResponse> stays = bob.join();
+        RecordingReply<JoinGroupResponse> stays = bob.join();
         assertEquals(ErrorCode.GROUP_MAX_SIZE_REACHED.code(), ada.join().response().errorCode());
         assertEquals(1, bob.hears(stays).members().size());
     }
@@ -139,7 +139,7 @@ class MembershipTest {
     void aPendingFirstJoinExpires() {
         alone();
         Participant ghost = story.participant("ghost").joinVersion(3).rebalanceMs(2_000_000);
-        Recorder<JoinGroupResponse> join = ghost.join();
+        RecordingReply<JoinGroupResponse> join = ghost.join();
         for (int i = 0; i < 59; i++) {
             story.pass(5_000);
             ada.heartbeat();
@@ -153,8 +153,8 @@ class MembershipTest {
     void aRestartedStaticMemberCausesNoRebalance() {
         ada.instance("desk-1").hears(joined(ada));
         Participant bob = story.participant("bob");
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
-        Recorder<JoinGroupResponse> first = ada.join();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.join();
         ada.hears(first);
         bob.hears(second);
         bob.sync();
@@ -188,8 +188,8 @@ class MembershipTest {
 
     @Test
     void aRestartedStaticMemberFencesItsPendingJoin() {
-        Recorder<JoinGroupResponse> waiting = ada.instance("desk-1").join();
-        Recorder<JoinGroupResponse> second = story.participant("ada").instance("desk-1").join();
+        RecordingReply<JoinGroupResponse> waiting = ada.instance("desk-1").join();
+        RecordingReply<JoinGroupResponse> second = story.participant("ada").instance("desk-1").join();
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, waiting.rejection().error());
         story.pass(GroupStory.DELAY_MS);
         assertEquals(1, second.response().generationId());
@@ -210,16 +210,16 @@ class MembershipTest {
         ada.instance("desk-1").sessionMs(60_000).rebalanceMs(10_000).hears(joined(ada));
         ada.sync(Map.of(ada, "p0"));
         Participant bob = story.participant("bob").rebalanceMs(10_000);
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(10_000);
         assertEquals(2, bob.hears(second).members().size());
         assertTrue(bob.leads());
-        Recorder<SyncGroupResponse> sync = bob.sync(Map.of(ada, "p0", bob, "p1"));
+        RecordingReply<SyncGroupResponse> sync = bob.sync(Map.of(ada, "p0", bob, "p1"));
         assertEquals("p1", text(sync.response().assignment()));
     }
 
-    private Recorder<JoinGroupResponse> joined(Participant member) {
-        Recorder<JoinGroupResponse> join = member.joinWithId();
+    private RecordingReply<JoinGroupResponse> joined(Participant member) {
+        RecordingReply<JoinGroupResponse> join = member.joinWithId();
         story.pass(GroupStory.DELAY_MS);
         return join;
     }

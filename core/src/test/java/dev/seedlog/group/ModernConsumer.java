@@ -6,7 +6,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.group.consumer.ConsumerGroups;
 import dev.seedlog.group.modern.Assignment;
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
@@ -78,7 +78,7 @@ final class ModernConsumer {
     }
 
     /** Sends a heartbeat whose response is lost. */
-    Recorder<ConsumerGroupHeartbeatResponse> send() {
+    RecordingReply<ConsumerGroupHeartbeatResponse> send() {
         ConsumerGroupHeartbeatRequest heartbeat = request.memberEpoch(epoch)
                 .topicPartitions(
                         owned.mapTopics((topic, partitions, epochs) -> ConsumerGroupHeartbeatRequest.TopicPartitions
@@ -87,7 +87,7 @@ final class ModernConsumer {
         return send(heartbeat);
     }
 
-    Recorder<ConsumerGroupHeartbeatResponse> send(ConsumerGroupHeartbeatRequest heartbeat) {
+    RecordingReply<ConsumerGroupHeartbeatResponse> send(ConsumerGroupHeartbeatRequest heartbeat) {
         var reply = story.submit(groups -> groups.of(ConsumerGroups.class).heartbeat(heartbeat, (short) 1,
                 new ClientIdentity(id, "/10.0.0.1"), mayDescribe));
         story.settle();
@@ -96,7 +96,7 @@ final class ModernConsumer {
 
     /** Sends a heartbeat and takes the partitions of its response. */
     ErrorCode tryHeartbeat() {
-        Recorder<ConsumerGroupHeartbeatResponse> reply = send();
+        RecordingReply<ConsumerGroupHeartbeatResponse> reply = send();
         ErrorCode error = Participant.rejectionOf(reply);
         if (error == ErrorCode.NONE) {
             epoch = reply.response().memberEpoch();
@@ -166,7 +166,7 @@ final class ModernConsumer {
                 .groupId(GroupStory.GROUP).memberId(id).memberEpoch(withEpoch).build(), false)));
     }
 
-    private ErrorCode errorOf(Recorder<?> reply) {
+    private ErrorCode errorOf(RecordingReply<?> reply) {
         story.settle();
         return Participant.rejectionOf(reply);
     }

@@ -3,7 +3,7 @@ package dev.seedlog.group;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.group.classic.ClassicApis;
 import dev.seedlog.group.classic.JoinCommand;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.HeartbeatRequest;
 import dev.seedlog.wire.message.JoinGroupRequest;
@@ -105,20 +105,20 @@ final class Participant {
         return !memberId.isEmpty() && memberId.equals(leader);
     }
 
-    Recorder<JoinGroupResponse> join() {
+    RecordingReply<JoinGroupResponse> join() {
         JoinGroupRequest request = JoinGroupRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).sessionTimeoutMs(sessionMs).rebalanceTimeoutMs(rebalanceMs)
                 .protocolType(protocolType).protocols(protocols).build();
         JoinCommand command = new JoinCommand(request, joinVersion, new ClientIdentity(name, "/10.0.0.1"));
-        Recorder<JoinGroupResponse> reply =
+        RecordingReply<JoinGroupResponse> reply =
                 story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).join(command));
         story.settle();
         return reply;
     }
 
     /** Joins. If the response assigns a member id, it joins again with this id. */
-    Recorder<JoinGroupResponse> joinWithId() {
-        Recorder<JoinGroupResponse> first = join();
+    RecordingReply<JoinGroupResponse> joinWithId() {
+        RecordingReply<JoinGroupResponse> first = join();
         if (first.isDone() && first.response().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
             memberId = first.response().memberId();
             return join();
@@ -127,7 +127,7 @@ final class Participant {
     }
 
     /** Processes the response to a join. */
-    JoinGroupResponse hears(Recorder<JoinGroupResponse> reply) {
+    JoinGroupResponse hears(RecordingReply<JoinGroupResponse> reply) {
         JoinGroupResponse response = reply.response();
         if (response.errorCode() != 0) {
             throw new AssertionError(name + " could not join: " + ErrorCode.forCode(response.errorCode()));
@@ -138,43 +138,44 @@ final class Participant {
         return response;
     }
 
-    Recorder<SyncGroupResponse> sync() {
+    RecordingReply<SyncGroupResponse> sync() {
         return sync(Map.of());
     }
 
     /** Sends an assignment for each member. */
-    Recorder<SyncGroupResponse> sync(Map<Participant, String> assignment) {
+    RecordingReply<SyncGroupResponse> sync(Map<Participant, String> assignment) {
         List<SyncGroupRequest.SyncGroupRequestAssignment> assignments = new ArrayList<>();
         assignment.forEach((member, text) -> assignments.add(SyncGroupRequest.SyncGroupRequestAssignment.builder()
                 .memberId(member.memberId).assignment(GroupStory.bytes(text)).build()));
         return syncRaw(assignments, protocolType, protocols.get(0).name());
     }
 
-    Recorder<SyncGroupResponse> syncRaw(List<SyncGroupRequest.SyncGroupRequestAssignment> assignments, String type,
+    RecordingReply<SyncGroupResponse> syncRaw(List<SyncGroupRequest.SyncGroupRequestAssignment> assignments,
+            String type,
             String protocol) {
         SyncGroupRequest request = SyncGroupRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationId(generation).protocolType(type).protocolName(protocol)
                 .assignments(assignments).build();
-        Recorder<SyncGroupResponse> reply =
+        RecordingReply<SyncGroupResponse> reply =
                 story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).sync(request));
         story.settle();
         return reply;
     }
 
     ErrorCode heartbeat() {
-        Recorder<ErrorCode> reply = beating();
+        RecordingReply<ErrorCode> reply = beating();
         story.settle();
         return heartbeatError(reply);
     }
 
-    Recorder<ErrorCode> beating() {
+    RecordingReply<ErrorCode> beating() {
         return story.submit(
                 groups -> groups.of(ClassicApis.class, GroupStory.GROUP)
                         .heartbeat(HeartbeatRequest.builder().groupId(GroupStory.GROUP)
                                 .memberId(memberId).groupInstanceId(instanceId).generationId(generation).build()));
     }
 
-    static ErrorCode heartbeatError(Recorder<ErrorCode> reply) {
+    static ErrorCode heartbeatError(RecordingReply<ErrorCode> reply) {
         ErrorCode whole = rejectionOf(reply);
         return whole != ErrorCode.NONE ? whole : reply.response();
     }
@@ -185,13 +186,13 @@ final class Participant {
     }
 
     ErrorCode leaveAs(String asMember, String asInstance) {
-        Recorder<LeaveGroupResponse> reply = leaving(asMember, asInstance);
+        RecordingReply<LeaveGroupResponse> reply = leaving(asMember, asInstance);
         ErrorCode whole = rejectionOf(reply);
         return whole != ErrorCode.NONE ? whole : ErrorCode.forCode(reply.response().members().get(0).errorCode());
     }
 
-    Recorder<LeaveGroupResponse> leaving(String asMember, String asInstance) {
-        Recorder<LeaveGroupResponse> reply =
+    RecordingReply<LeaveGroupResponse> leaving(String asMember, String asInstance) {
+        RecordingReply<LeaveGroupResponse> reply =
                 story.submit(groups -> groups.of(ClassicApis.class, GroupStory.GROUP).leave(GroupStory.GROUP,
                         List.of(LeaveGroupRequest.MemberIdentity.builder().memberId(asMember)
                                 .groupInstanceId(asInstance)
@@ -200,11 +201,11 @@ final class Participant {
         return reply;
     }
 
-    Recorder<OffsetCommitResponse> committing(String topic, long offset, String metadata) {
+    RecordingReply<OffsetCommitResponse> committing(String topic, long offset, String metadata) {
         return committing(topic, offset, metadata, -1, 9);
     }
 
-    Recorder<OffsetCommitResponse> committing(String topic, long offset, String metadata, long retentionMs,
+    RecordingReply<OffsetCommitResponse> committing(String topic, long offset, String metadata, long retentionMs,
             int version) {
         OffsetCommitRequest request = OffsetCommitRequest.builder().groupId(GroupStory.GROUP).memberId(memberId)
                 .groupInstanceId(instanceId).generationIdOrMemberEpoch(generation).retentionTimeMs(retentionMs)
@@ -213,7 +214,7 @@ final class Participant {
                                 .committedOffset(offset).committedMetadata(metadata).build()))
                         .build()))
                 .build();
-        Recorder<OffsetCommitResponse> reply = story.submit(groups -> groups.commit(request, (short) version));
+        RecordingReply<OffsetCommitResponse> reply = story.submit(groups -> groups.commit(request, (short) version));
         story.settle();
         return reply;
     }
@@ -222,14 +223,14 @@ final class Participant {
         return outcome(committing(topic, offset, ""));
     }
 
-    static ErrorCode outcome(Recorder<OffsetCommitResponse> reply) {
+    static ErrorCode outcome(RecordingReply<OffsetCommitResponse> reply) {
         ErrorCode whole = rejectionOf(reply);
         return whole != ErrorCode.NONE ? whole
                 : ErrorCode.forCode(reply.response().topics().get(0).partitions().get(0).errorCode());
     }
 
     /** The error of a rejected request; NONE if it got a response. */
-    static ErrorCode rejectionOf(Recorder<?> reply) {
+    static ErrorCode rejectionOf(RecordingReply<?> reply) {
         if (!reply.isDone()) {
             throw new AssertionError("there is no response");
         }

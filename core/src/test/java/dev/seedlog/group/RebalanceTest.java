@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.JoinGroupResponse;
 import dev.seedlog.wire.message.SyncGroupResponse;
@@ -25,13 +25,13 @@ class RebalanceTest {
         assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), first.errorCode());
         assertTrue(first.memberId().startsWith("ada-"), first.memberId());
 
-        Recorder<JoinGroupResponse> second = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = ada.joinWithId();
         assertFalse(second.isDone(), "an empty group waits for more members");
     }
 
     @Test
     void olderClientsJoinWithoutAnAssignedId() {
-        Recorder<JoinGroupResponse> join = ada.joinVersion(3).join();
+        RecordingReply<JoinGroupResponse> join = ada.joinVersion(3).join();
         assertFalse(join.isDone());
         story.pass(GroupStory.DELAY_MS);
         assertEquals(1, ada.hears(join).generationId());
@@ -39,9 +39,9 @@ class RebalanceTest {
 
     @Test
     void anInitialRebalanceLastsLongerWhileMembersKeepComing() {
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
         story.pass(GroupStory.DELAY_MS - 100);
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(GroupStory.DELAY_MS - 100);
         assertFalse(first.isDone());
         story.pass(200);
@@ -54,10 +54,10 @@ class RebalanceTest {
     @Test
     void twoMembersGetTheirAssignmentsWhenTheLeadersIsCommitted() {
         bothJoin();
-        Recorder<SyncGroupResponse> follower = bob.sync();
+        RecordingReply<SyncGroupResponse> follower = bob.sync();
         assertFalse(follower.isDone());
         story.holdCommits();
-        Recorder<SyncGroupResponse> leader = ada.sync(Map.of(ada, "p0", bob, "p1"));
+        RecordingReply<SyncGroupResponse> leader = ada.sync(Map.of(ada, "p0", bob, "p1"));
         assertFalse(leader.isDone());
         assertFalse(follower.isDone());
         story.commit();
@@ -73,7 +73,7 @@ class RebalanceTest {
         bothJoin();
         story.holdCommits();
         ada.sync(Map.of(ada, "p0", bob, "p1"));
-        Recorder<SyncGroupResponse> late = bob.sync();
+        RecordingReply<SyncGroupResponse> late = bob.sync();
         assertFalse(late.isDone());
         story.commit();
         assertEquals("p1", text(late.response().assignment()));
@@ -83,14 +83,14 @@ class RebalanceTest {
     void aThirdMemberMakesTheOthersJoinAgain() {
         stable();
         Participant eve = story.participant("eve");
-        Recorder<JoinGroupResponse> third = eve.joinWithId();
+        RecordingReply<JoinGroupResponse> third = eve.joinWithId();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, ada.heartbeat());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.heartbeat());
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.sync().rejection().error());
 
-        Recorder<JoinGroupResponse> first = ada.join();
+        RecordingReply<JoinGroupResponse> first = ada.join();
         assertFalse(first.isDone(), "bob is still missing");
-        Recorder<JoinGroupResponse> second = bob.join();
+        RecordingReply<JoinGroupResponse> second = bob.join();
         assertEquals(3, ada.hears(first).members().size());
         assertEquals(2, bob.hears(second).generationId());
         assertEquals(2, eve.hears(third).generationId());
@@ -100,14 +100,14 @@ class RebalanceTest {
     void aCooperativeRebalanceTakesTwoGenerations() {
         stable();
         Participant eve = story.participant("eve");
-        Recorder<JoinGroupResponse> third = eve.joinWithId();
-        Recorder<JoinGroupResponse> first = ada.join();
-        Recorder<JoinGroupResponse> second = bob.join();
+        RecordingReply<JoinGroupResponse> third = eve.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.join();
+        RecordingReply<JoinGroupResponse> second = bob.join();
         ada.hears(first);
         bob.hears(second);
         eve.hears(third);
-        Recorder<SyncGroupResponse> nothingYet = eve.sync();
-        Recorder<SyncGroupResponse> less = bob.sync();
+        RecordingReply<SyncGroupResponse> nothingYet = eve.sync();
+        RecordingReply<SyncGroupResponse> less = bob.sync();
         ada.sync(Map.of(ada, "p0", bob, "p1", eve, ""));
         assertEquals("", text(nothingYet.response().assignment()));
         assertEquals("p1", text(less.response().assignment()));
@@ -127,8 +127,8 @@ class RebalanceTest {
     void aMemberThatDoesNotRejoinIsRemoved() {
         stable();
         Participant eve = story.participant("eve");
-        Recorder<JoinGroupResponse> third = eve.joinWithId();
-        Recorder<JoinGroupResponse> first = ada.join();
+        RecordingReply<JoinGroupResponse> third = eve.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.join();
         for (int i = 0; i < GroupStory.REBALANCE_MS / 5_000 - 1; i++) {
             story.pass(5_000);
             assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, bob.heartbeat());
@@ -155,7 +155,7 @@ class RebalanceTest {
     @Test
     void electsANewLeaderWhenTheLeaderDoesNotRejoin() {
         stable();
-        Recorder<JoinGroupResponse> second = bob.knowsOnly("range", GroupStory.subscription("x")).join();
+        RecordingReply<JoinGroupResponse> second = bob.knowsOnly("range", GroupStory.subscription("x")).join();
         story.pass(GroupStory.SESSION_MS);
         bob.hears(second);
         assertTrue(bob.leads());
@@ -199,7 +199,7 @@ class RebalanceTest {
     @Test
     void aLeaderThatNeverSyncsIsRemovedAndTheGroupRebalances() {
         bothJoin();
-        Recorder<SyncGroupResponse> follower = bob.sync();
+        RecordingReply<SyncGroupResponse> follower = bob.sync();
         for (int i = 0; i < GroupStory.REBALANCE_MS / 5_000; i++) {
             ada.heartbeat();
             story.pass(5_000);
@@ -231,8 +231,8 @@ class RebalanceTest {
     @Test
     void aSecondJoinOfAMemberReplacesTheFirst() {
         stable();
-        Recorder<JoinGroupResponse> lost = ada.join();
-        Recorder<JoinGroupResponse> heard = ada.join();
+        RecordingReply<JoinGroupResponse> lost = ada.join();
+        RecordingReply<JoinGroupResponse> heard = ada.join();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, lost.rejection().error());
         bob.hears(bob.join());
         assertEquals(2, ada.hears(heard).generationId());
@@ -241,8 +241,8 @@ class RebalanceTest {
     @Test
     void aSecondSyncOfAMemberReplacesTheFirst() {
         bothJoin();
-        Recorder<SyncGroupResponse> lost = bob.sync();
-        Recorder<SyncGroupResponse> heard = bob.sync();
+        RecordingReply<SyncGroupResponse> lost = bob.sync();
+        RecordingReply<SyncGroupResponse> heard = bob.sync();
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, lost.rejection().error());
         ada.sync(Map.of(ada, "p0", bob, "p1"));
         assertEquals("p1", text(heard.response().assignment()));
@@ -253,8 +253,8 @@ class RebalanceTest {
         stable();
         Participant eve = story.participant("eve");
         assertEquals(ErrorCode.MEMBER_ID_REQUIRED.code(), eve.join().response().errorCode());
-        Recorder<JoinGroupResponse> first = ada.join();
-        Recorder<JoinGroupResponse> second = bob.join();
+        RecordingReply<JoinGroupResponse> first = ada.join();
+        RecordingReply<JoinGroupResponse> second = bob.join();
         assertFalse(first.isDone(), "the rebalance waits for eve, who has a member id");
         story.pass(GroupStory.SESSION_MS);
         assertEquals(2, ada.hears(first).members().size());
@@ -268,9 +268,9 @@ class RebalanceTest {
                 .knows("robin", GroupStory.bytes("a"));
         bob.knowsOnly("robin", GroupStory.bytes("b")).knows("range", GroupStory.bytes("r"));
         eve.knowsOnly("robin", GroupStory.bytes("e")).knows("range", GroupStory.bytes("r"));
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
-        Recorder<JoinGroupResponse> third = eve.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> third = eve.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
 
         JoinGroupResponse response = ada.hears(first);
@@ -291,14 +291,14 @@ class RebalanceTest {
         assertEquals("Empty", story.state());
         story.pass(0);
         Participant eve = story.participant("eve");
-        Recorder<JoinGroupResponse> join = eve.joinWithId();
+        RecordingReply<JoinGroupResponse> join = eve.joinWithId();
         story.pass(GroupStory.DELAY_MS);
         assertEquals(3, eve.hears(join).generationId(), "the next generation follows the last one");
     }
 
     @Test
     void acceptsARebalanceTimeoutOfZero() {
-        Recorder<JoinGroupResponse> join = ada.rebalanceMs(0).joinWithId();
+        RecordingReply<JoinGroupResponse> join = ada.rebalanceMs(0).joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
         ada.hears(join);
         ada.sync(Map.of(ada, "p0"));
@@ -308,8 +308,8 @@ class RebalanceTest {
     }
 
     private void bothJoin() {
-        Recorder<JoinGroupResponse> first = ada.joinWithId();
-        Recorder<JoinGroupResponse> second = bob.joinWithId();
+        RecordingReply<JoinGroupResponse> first = ada.joinWithId();
+        RecordingReply<JoinGroupResponse> second = bob.joinWithId();
         story.pass(2 * GroupStory.DELAY_MS);
         ada.hears(first);
         bob.hears(second);
@@ -317,7 +317,7 @@ class RebalanceTest {
 
     private void stable() {
         bothJoin();
-        Recorder<SyncGroupResponse> follower = bob.sync();
+        RecordingReply<SyncGroupResponse> follower = bob.sync();
         ada.sync(Map.of(ada, "p0", bob, "p1"));
         assertEquals("p1", text(follower.response().assignment()));
     }

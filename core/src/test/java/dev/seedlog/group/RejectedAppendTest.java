@@ -3,7 +3,7 @@ package dev.seedlog.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.Rejection;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.DescribeGroupsResponse;
@@ -45,7 +45,7 @@ class RejectedAppendTest {
     private static final class Story {
         private final GroupStory story = new GroupStory();
         private final List<String> events = new ArrayList<>();
-        private final List<Recorder<?>> waiting = new ArrayList<>();
+        private final List<RecordingReply<?>> waiting = new ArrayList<>();
         private final List<String> chapters = new ArrayList<>();
 
         private Story(int rejectedAppend) {
@@ -146,7 +146,7 @@ class RejectedAppendTest {
         /** Forms a generation and assigns partitions. The followers send SyncGroup before the leader. */
         private void generation(Participant leader, Participant... followers) {
             join(Stream.concat(Stream.of(leader), Stream.of(followers)).toArray(Participant[]::new));
-            List<Recorder<SyncGroupResponse>> syncs = new ArrayList<>();
+            List<RecordingReply<SyncGroupResponse>> syncs = new ArrayList<>();
             for (Participant follower : followers) {
                 syncs.add(follower.sync());
             }
@@ -156,7 +156,7 @@ class RejectedAppendTest {
         }
 
         private void join(Participant... members) {
-            List<Recorder<JoinGroupResponse>> joins = new ArrayList<>();
+            List<RecordingReply<JoinGroupResponse>> joins = new ArrayList<>();
             for (Participant member : members) {
                 joins.add(member.joinWithId());
             }
@@ -174,9 +174,9 @@ class RejectedAppendTest {
         }
 
         /** Repeats a request whose append was rejected. Until then nothing may have changed. */
-        private <A> Recorder<A> ask(Supplier<Recorder<A>> request) {
+        private <A> RecordingReply<A> ask(Supplier<RecordingReply<A>> request) {
             String before = snapshot();
-            Recorder<A> reply = request.get();
+            RecordingReply<A> reply = request.get();
             story.settle();
             if (reply.isRejected() && reply.rejection().equals(REJECTED)) {
                 assertEquals(before, snapshot());
@@ -188,7 +188,7 @@ class RejectedAppendTest {
 
         private String snapshot() {
             return story.describing(GroupStory.GROUP, false).response() + " " + story.committed("orders") + " "
-                    + waiting.stream().map(Recorder::isDone).toList() + " " + story.log.records().size();
+                    + waiting.stream().map(RecordingReply::isDone).toList() + " " + story.log.records().size();
         }
 
         private void happened(String chapter) {

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.seedlog.group.share.ShareGroups;
 import dev.seedlog.group.share.StateChange;
 import dev.seedlog.machine.Command;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.ShareGroupDescribeResponse;
@@ -184,7 +184,7 @@ class ShareGroupTest {
         return result.response();
     }
 
-    private Recorder<ShareGroups.HeartbeatResult> send(String member, int epoch) {
+    private RecordingReply<ShareGroups.HeartbeatResult> send(String member, int epoch) {
         var request = ShareGroupHeartbeatRequest.builder().groupId(GroupStory.GROUP).memberId(member).memberEpoch(epoch)
                 .subscribedTopicNames(epoch == 0 ? List.of("jobs") : null).build();
         return submit(groups -> groups.heartbeat(request, new ClientIdentity("worker", "/host")));
@@ -194,8 +194,8 @@ class ShareGroupTest {
         return submit(groups -> groups.describe(GroupStory.GROUP)).response();
     }
 
-    private <A> Recorder<A> submit(Function<ShareGroups, Command<GroupRecord, A>> command) {
-        Recorder<A> reply = story.submit(machine -> command.apply(machine.of(ShareGroups.class)));
+    private <A> RecordingReply<A> submit(Function<ShareGroups, Command<GroupRecord, A>> command) {
+        RecordingReply<A> reply = story.submit(machine -> command.apply(machine.of(ShareGroups.class)));
         story.settle();
         return reply;
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.group.streams.StreamsGroups;
 import dev.seedlog.group.streams.StreamsHeartbeatResult;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest.Subtopology;
@@ -66,7 +66,7 @@ final class StreamsThread {
     }
 
     /** Sends a heartbeat whose response is lost. */
-    Recorder<StreamsHeartbeatResult> send() {
+    RecordingReply<StreamsHeartbeatResult> send() {
         StreamsGroupHeartbeatRequest heartbeat = request.memberEpoch(epoch).topology(epoch == 0 ? topology : null)
                 .activeTasks(active).standbyTasks(standby).warmupTasks(List.of()).build();
         var reply = story.submit(
@@ -77,7 +77,7 @@ final class StreamsThread {
     }
 
     ErrorCode tryHeartbeat() {
-        Recorder<StreamsHeartbeatResult> reply = send();
+        RecordingReply<StreamsHeartbeatResult> reply = send();
         if (reply.isRejected()) {
             return reply.rejection().error();
         }

@@ -30,7 +30,7 @@ class MachineHostTest {
     @Test
     void aCommandIsAppliedAtOnceAndAcknowledgedWhenItIsCommitted() {
         lead();
-        Recorder<Integer> first = say("a");
+        RecordingReply<Integer> first = say("a");
         assertEquals(List.of("a"), words.said);
         assertFalse(first.isDone());
         commit();
@@ -41,8 +41,8 @@ class MachineHostTest {
     @Test
     void theNextCommandSeesUncommittedState() {
         lead();
-        Recorder<Integer> first = say("a");
-        Recorder<Integer> second = say("b");
+        RecordingReply<Integer> first = say("a");
+        RecordingReply<Integer> second = say("b");
         commit();
 
         assertEquals(List.of(1, 2), List.of(first.response(), second.response()));
@@ -52,7 +52,7 @@ class MachineHostTest {
     void aReadWaitsForTheCommitOfItsState() {
         lead();
         say("a");
-        Recorder<Integer> read = submit(at -> Decision.read(words.said.size()));
+        RecordingReply<Integer> read = submit(at -> Decision.read(words.said.size()));
         assertFalse(read.isDone());
         commit();
         assertEquals(1, read.response());
@@ -101,7 +101,7 @@ class MachineHostTest {
     void anErrorWaitsForTheCommitOfItsState() {
         lead();
         say("a");
-        Recorder<Integer> rejected = submit(at -> {
+        RecordingReply<Integer> rejected = submit(at -> {
             throw new RejectedException(ErrorCode.INVALID_REQUEST, "said already");
         });
         assertFalse(rejected.isDone());
@@ -133,7 +133,7 @@ class MachineHostTest {
     @Test
     void lossOfLeadershipFailsPendingRequestsAndDropsTheState() {
         lead();
-        Recorder<Integer> waiting = say("a");
+        RecordingReply<Integer> waiting = say("a");
         host.end();
 
         assertEquals(ErrorCode.NOT_COORDINATOR, waiting.rejection().error());
@@ -144,9 +144,9 @@ class MachineHostTest {
     @Test
     void anAppendWithoutLeadershipEndsTheMachine() {
         lead();
-        Recorder<Integer> waiting = say("a");
+        RecordingReply<Integer> waiting = say("a");
         log.lose();
-        Recorder<Integer> failed = say("b");
+        RecordingReply<Integer> failed = say("b");
 
         assertEquals(ErrorCode.NOT_COORDINATOR, waiting.rejection().error());
         assertEquals(ErrorCode.NOT_COORDINATOR, failed.rejection().error());
@@ -166,7 +166,7 @@ class MachineHostTest {
         host.loaded();
 
         assertEquals(List.of("a"), words.said);
-        Recorder<Integer> next = say("b");
+        RecordingReply<Integer> next = say("b");
         commit();
         assertEquals(2, next.response());
     }
@@ -185,9 +185,9 @@ class MachineHostTest {
     void anAtomicDecisionIsOneBatch() {
         lead();
         log.maxBatchRecords(3);
-        Recorder<Integer> fits = submit(at -> Decision.atomic(List.of("a", "b", "c"), 1));
-        Recorder<Integer> tooLarge = submit(at -> Decision.atomic(List.of("d", "e", "f", "g"), 1));
-        Recorder<Integer> split = submit(at -> Decision.splittable(List.of("d", "e", "f", "g"), 1));
+        RecordingReply<Integer> fits = submit(at -> Decision.atomic(List.of("a", "b", "c"), 1));
+        RecordingReply<Integer> tooLarge = submit(at -> Decision.atomic(List.of("d", "e", "f", "g"), 1));
+        RecordingReply<Integer> split = submit(at -> Decision.splittable(List.of("d", "e", "f", "g"), 1));
         commit();
 
         assertEquals(1, fits.response());
@@ -203,7 +203,7 @@ class MachineHostTest {
         for (int i = 0; i < 4; i++) {
             say("w" + i);
         }
-        Recorder<Integer> fifth = say("w4");
+        RecordingReply<Integer> fifth = say("w4");
 
         assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, fifth.rejection().error());
         assertEquals(4, words.said.size());
@@ -212,7 +212,7 @@ class MachineHostTest {
     @Test
     void aTimeoutReturnsAnErrorAndKeepsTheRecords() {
         lead();
-        Recorder<Integer> waiting = submit(at -> Decision.atomic(List.of("a"), 1), 50_000_000);
+        RecordingReply<Integer> waiting = submit(at -> Decision.atomic(List.of("a"), 1), 50_000_000);
         pass(49);
         assertFalse(waiting.isDone());
         pass(2);
@@ -291,9 +291,9 @@ class MachineHostTest {
     @Test
     void aDeferredRequestIsCompletedByALaterDecision() {
         lead();
-        Recorder<Integer> first = submit(this::remembering);
+        RecordingReply<Integer> first = submit(this::remembering);
         assertFalse(first.isDone());
-        Recorder<Integer> second = submit(at -> {
+        RecordingReply<Integer> second = submit(at -> {
             DecisionBuilder<String> decision = new DecisionBuilder<>(at);
             decision.append("b");
             decision.respond(words.request, 7);
@@ -308,7 +308,7 @@ class MachineHostTest {
     @Test
     void aDeferredRequestIsRejectedWhenLeadershipIsLost() {
         lead();
-        Recorder<Integer> waiting = submit(this::remembering);
+        RecordingReply<Integer> waiting = submit(this::remembering);
         host.end();
 
         assertEquals(ErrorCode.NOT_COORDINATOR, waiting.rejection().error());
@@ -317,10 +317,10 @@ class MachineHostTest {
     @Test
     void aRejectedDecisionChangesNoVolatileStateAndCompletesNothing() {
         lead();
-        Recorder<Integer> waiting = submit(this::remembering);
+        RecordingReply<Integer> waiting = submit(this::remembering);
         log.reject(Rejection.of(ErrorCode.NOT_ENOUGH_REPLICAS));
         long request = words.request;
-        Recorder<Integer> rejected = submit(at -> {
+        RecordingReply<Integer> rejected = submit(at -> {
             DecisionBuilder<String> decision = new DecisionBuilder<>(at);
             decision.append("b");
             decision.change(() -> words.request = 0);
@@ -346,10 +346,10 @@ class MachineHostTest {
     @Test
     void anExceptionInADecisionFailsItsCommandAlone() {
         lead();
-        Recorder<Integer> failed = submit(at -> {
+        RecordingReply<Integer> failed = submit(at -> {
             throw new StackOverflowError();
         });
-        Recorder<Integer> next = say("a");
+        RecordingReply<Integer> next = say("a");
         commit();
 
         assertEquals(ErrorCode.UNKNOWN_SERVER_ERROR, failed.rejection().error());
@@ -405,16 +405,16 @@ class MachineHostTest {
         return decision.deferred();
     }
 
-    private Recorder<Integer> say(String word) {
+    private RecordingReply<Integer> say(String word) {
         return submit(at -> Decision.atomic(List.of(word), words.said.size() + 1));
     }
 
-    private Recorder<Integer> submit(Command<String, Integer> command) {
+    private RecordingReply<Integer> submit(Command<String, Integer> command) {
         return submit(command, clock.nanoTime() + LONG);
     }
 
-    private Recorder<Integer> submit(Command<String, Integer> command, long deadlineNanos) {
-        Recorder<Integer> reply = new Recorder<>();
+    private RecordingReply<Integer> submit(Command<String, Integer> command, long deadlineNanos) {
+        RecordingReply<Integer> reply = new RecordingReply<>();
         host.submit(command, deadlineNanos, reply);
         return reply;
     }

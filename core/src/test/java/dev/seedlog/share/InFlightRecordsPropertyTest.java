@@ -176,7 +176,7 @@ class InFlightRecordsPropertyTest {
             records = new InFlightRecords(stored.startOffset(), stored.batches());
             for (int offset = 0; offset < LOG_END; offset++) {
                 Known each = known[offset];
-                OffsetRange range = offset < records.startOffset() ? null : records.rangeAt(offset);
+                InFlightRange range = offset < records.startOffset() ? null : records.rangeAt(offset);
                 each.holder = null;
                 if (offset >= records.startOffset() && (range == null || range.state == RecordState.AVAILABLE)) {
                     assertFalse(each.isConfirmed, "the confirmed offset " + offset + " is available again");

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 import dev.seedlog.wire.message.ListTransactionsRequest;
@@ -175,7 +175,7 @@ class ProducerFencingTest {
         return story.submit(coordinator -> coordinator.list(new TransactionFilter(request))).response().size();
     }
 
-    private static void assertConcurrent(Recorder<InitProducerIdResponse> reply) {
+    private static void assertConcurrent(RecordingReply<InitProducerIdResponse> reply) {
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS.code(), reply.response().errorCode());
     }
 }

@@ -13,7 +13,7 @@ import dev.seedlog.machine.MachineHost;
 import dev.seedlog.machine.MachineRejections;
 import dev.seedlog.machine.MemoryLog;
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.machine.TestBudgets;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireWriter;
@@ -60,8 +60,8 @@ final class TransactionStory {
         begin();
     }
 
-    <A> Recorder<A> submit(Function<TransactionMachine, Command<TransactionRecord, A>> command) {
-        Recorder<A> reply = new Recorder<>();
+    <A> RecordingReply<A> submit(Function<TransactionMachine, Command<TransactionRecord, A>> command) {
+        RecordingReply<A> reply = new RecordingReply<>();
         host.submit(command.apply(machine), clock.nanoTime() + 5_000_000_000L, reply);
         settle();
         return reply;
@@ -72,16 +72,16 @@ final class TransactionStory {
         return producer(submit(coordinator -> coordinator.init(ID, TIMEOUT_MS, null)));
     }
 
-    Recorder<InitProducerIdResponse> initAgain(ProducerIdAndEpoch present) {
+    RecordingReply<InitProducerIdResponse> initAgain(ProducerIdAndEpoch present) {
         return submit(coordinator -> coordinator.init(ID, TIMEOUT_MS, present));
     }
 
     /** The request of a new producer continues after it has waited for producer ids. */
-    Recorder<InitProducerIdResponse> initAfterWaiting() {
+    RecordingReply<InitProducerIdResponse> initAfterWaiting() {
         return submit(coordinator -> coordinator.initIfUnknown(ID, TIMEOUT_MS, null));
     }
 
-    static ProducerIdAndEpoch producer(Recorder<InitProducerIdResponse> reply) {
+    static ProducerIdAndEpoch producer(RecordingReply<InitProducerIdResponse> reply) {
         InitProducerIdResponse response = reply.response();
         if (response.errorCode() != 0) {
             throw new AssertionError("rejected: " + ErrorCode.forCode(response.errorCode()));
@@ -89,17 +89,17 @@ final class TransactionStory {
         return new ProducerIdAndEpoch(response.producerId(), response.producerEpoch());
     }
 
-    Recorder<ErrorCode> add(ProducerIdAndEpoch producer, TopicPartition... partitions) {
+    RecordingReply<ErrorCode> add(ProducerIdAndEpoch producer, TopicPartition... partitions) {
         return submit(coordinator -> coordinator.add(ID, producer, List.of(partitions)));
     }
 
     /** EndTxn of the second protocol. */
-    Recorder<ProducerIdAndEpoch> end(ProducerIdAndEpoch producer, boolean committed) {
+    RecordingReply<ProducerIdAndEpoch> end(ProducerIdAndEpoch producer, boolean committed) {
         return submit(coordinator -> coordinator.end(ID, producer, committed, true));
     }
 
     /** EndTxn of the first protocol. */
-    Recorder<ProducerIdAndEpoch> endInPlace(ProducerIdAndEpoch producer, boolean committed) {
+    RecordingReply<ProducerIdAndEpoch> endInPlace(ProducerIdAndEpoch producer, boolean committed) {
         return submit(coordinator -> coordinator.end(ID, producer, committed, false));
     }
 

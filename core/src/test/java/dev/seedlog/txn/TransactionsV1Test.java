@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.Set;
@@ -50,14 +50,14 @@ class TransactionsV1Test {
     void aRetryGetsAResponseWhenTheUnchangedStateIsCommittedAgain() {
         story.add(producer, TransactionStory.ORDERS);
         story.holdCommits();
-        Recorder<ErrorCode> added = story.add(producer, TransactionStory.ORDERS);
+        RecordingReply<ErrorCode> added = story.add(producer, TransactionStory.ORDERS);
         assertFalse(added.isDone());
         story.commit();
         assertEquals(ErrorCode.NONE, added.response());
         story.endInPlace(producer, true);
         story.writeMarkers();
         story.holdCommits();
-        Recorder<ProducerIdAndEpoch> ended = story.endInPlace(producer, true);
+        RecordingReply<ProducerIdAndEpoch> ended = story.endInPlace(producer, true);
         assertFalse(ended.isDone());
         story.commit();
         assertEquals(producer, ended.response());
@@ -68,7 +68,7 @@ class TransactionsV1Test {
     void aPartitionIsVerifiedWhenTheUnchangedStateIsCommittedAgain() {
         story.add(producer, TransactionStory.ORDERS);
         story.holdCommits();
-        Recorder<SortedSet<TopicPartition>> verified = story.submit(coordinator -> coordinator.verify(
+        RecordingReply<SortedSet<TopicPartition>> verified = story.submit(coordinator -> coordinator.verify(
                 TransactionStory.ID, producer, List.of(TransactionStory.ORDERS, TransactionStory.REFUNDS)));
         assertFalse(verified.isDone());
         story.commit();

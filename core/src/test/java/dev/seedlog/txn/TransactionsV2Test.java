@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.machine.ProducerIdAndEpoch;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.coordinator.TransactionLogValue;
 import java.util.List;
@@ -78,8 +78,8 @@ class TransactionsV2Test {
     void theNextTransactionWaitsForTheMarkersOfTheLast() {
         story.add(first, TransactionStory.ORDERS);
         ProducerIdAndEpoch second = story.end(first, true).response();
-        Recorder<ErrorCode> orders = story.add(second, TransactionStory.ORDERS);
-        Recorder<ErrorCode> refunds = story.add(second, TransactionStory.REFUNDS);
+        RecordingReply<ErrorCode> orders = story.add(second, TransactionStory.ORDERS);
+        RecordingReply<ErrorCode> refunds = story.add(second, TransactionStory.REFUNDS);
         assertFalse(orders.isDone());
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, story.end(second, false).rejection().error());
         assertEquals(ErrorCode.PRODUCER_FENCED, story.add(first, TransactionStory.ORDERS).rejection().error());
@@ -94,10 +94,10 @@ class TransactionsV2Test {
     void aPartitionWaitsOnlyShortlyForMarkers() {
         story.add(first, TransactionStory.ORDERS);
         ProducerIdAndEpoch second = story.end(first, true).response();
-        Recorder<ErrorCode> waiting = story.add(second, TransactionStory.ORDERS);
+        RecordingReply<ErrorCode> waiting = story.add(second, TransactionStory.ORDERS);
         story.pass(30);
         assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, waiting.rejection().error());
-        Recorder<ErrorCode> abandoned = story.add(second, TransactionStory.ORDERS);
+        RecordingReply<ErrorCode> abandoned = story.add(second, TransactionStory.ORDERS);
         story.failOver();
         assertEquals(ErrorCode.NOT_COORDINATOR, abandoned.rejection().error());
         story.writeMarkers();
@@ -156,7 +156,7 @@ class TransactionsV2Test {
         assertEquals(Set.of(), verify(second).response());
     }
 
-    private Recorder<SortedSet<TopicPartition>> verify(ProducerIdAndEpoch producer) {
+    private RecordingReply<SortedSet<TopicPartition>> verify(ProducerIdAndEpoch producer) {
         return story.submit(coordinator -> coordinator.verify(TransactionStory.ID, producer,
                 List.of(TransactionStory.ORDERS, TransactionStory.REFUNDS)));
     }

@@ -9,7 +9,7 @@ package dev.seedlog.histories;
  * @param lowestOffset the lowest affected offset, or {@link #NO_OFFSET}
  * @param highestOffset the highest affected offset, or {@link #NO_OFFSET}
  */
-public record Finding(String subject, Violation earliest, int count, long lowestOffset, long highestOffset) {
+public record Finding(String subject, HistoryViolation earliest, int count, long lowestOffset, long highestOffset) {
 
     /** No single offsets are affected. */
     public static final long NO_OFFSET = -1;

@@ -29,10 +29,10 @@ public final class Violations {
         private int count;
         private long lowestOffset = Finding.NO_OFFSET;
         private long highestOffset = Finding.NO_OFFSET;
-        private @Nullable Violation earliest;
+        private @Nullable HistoryViolation earliest;
         private long earliestOffset;
 
-        private void add(Violation violation, long offset) {
+        private void add(HistoryViolation violation, long offset) {
             count++;
             if (offset != Finding.NO_OFFSET) {
                 lowestOffset = lowestOffset == Finding.NO_OFFSET ? offset : Math.min(lowestOffset, offset);
@@ -46,7 +46,7 @@ public final class Violations {
         }
     }
 
-    private final List<Violation> kept = new ArrayList<>();
+    private final List<HistoryViolation> kept = new ArrayList<>();
     private final Map<Kind, Sum> sums = new TreeMap<>();
 
     /**
@@ -60,11 +60,11 @@ public final class Violations {
 
     /** Adds a violation at an offset. */
     public void add(String anomaly, int key, long offset, String what, Long... operations) {
-        add(new Violation(anomaly, key, what, List.of(operations), null), offset);
+        add(new HistoryViolation(anomaly, key, what, List.of(operations), null), offset);
     }
 
     /** Adds a violation at an offset, or at {@link Finding#NO_OFFSET}. */
-    public void add(Violation violation, long offset) {
+    public void add(HistoryViolation violation, long offset) {
         Sum sum = sums.computeIfAbsent(new Kind(violation.anomaly(), violation.key()), unseen -> new Sum());
         sum.add(violation, offset);
         if (sum.count <= KEPT) {
@@ -73,7 +73,7 @@ public final class Violations {
     }
 
     /** The violations that are kept, in the order in which they were found. */
-    public List<Violation> kept() {
+    public List<HistoryViolation> kept() {
         return List.copyOf(kept);
     }
 
@@ -84,7 +84,7 @@ public final class Violations {
      */
     public List<Finding> findings(Map<Integer, String> names) {
         List<Finding> findings = new ArrayList<>();
-        sums.forEach((kind, sum) -> findings.add(new Finding(kind.key == Violation.NO_KEY ? ""
+        sums.forEach((kind, sum) -> findings.add(new Finding(kind.key == HistoryViolation.NO_KEY ? ""
                 : names.getOrDefault(kind.key, "key " + kind.key), requireNonNull(sum.earliest), sum.count,
                 sum.lowestOffset,
                 sum.highestOffset)));

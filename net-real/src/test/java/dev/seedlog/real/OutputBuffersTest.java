@@ -11,10 +11,10 @@ import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.Connection;
 import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.OpenMode;
+import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.Files;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;
-import dev.seedlog.env.contract.TestNode;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.contract.WorldTest;
 import java.io.ByteArrayOutputStream;
@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 /** The connections of a shard share their send buffers. */
 class OutputBuffersTest extends WorldTest {
 
-    private TestNode receiverNode;
+    private ContractNode receiverNode;
     private Script receiver;
-    private TestNode senderNode;
+    private ContractNode senderNode;
     private Script sender;
 
     @Override

@@ -2,11 +2,11 @@ package dev.seedlog.real;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.NodeProgram;
-import dev.seedlog.env.contract.TestNode;
+import dev.seedlog.env.contract.ContractNode;
 import java.nio.file.Path;
 
 /** A node of the test's own process. */
-class RealTestNode implements TestNode {
+class RealTestNode implements ContractNode {
 
     /** The exit status after an unexpected exception. */
     private static final int FAILED = 5;
@@ -35,7 +35,7 @@ class RealTestNode implements TestNode {
     }
 
     @Override
-    public TestNode sibling() {
+    public ContractNode sibling() {
         return world.node(directory);
     }
 

@@ -1,6 +1,6 @@
 package dev.seedlog.real;
 
-import dev.seedlog.env.contract.TestNode;
+import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.TestWorld;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ public class RealTestWorld implements TestWorld {
     private final List<Path> directories = new ArrayList<>();
 
     @Override
-    public TestNode node() {
+    public ContractNode node() {
         try {
             Path directory = Files.createTempDirectory("seedlog-world-");
             directories.add(directory);
@@ -35,7 +35,7 @@ public class RealTestWorld implements TestWorld {
         }
     }
 
-    TestNode node(Path directory) {
+    ContractNode node(Path directory) {
         RealTestNode node = newNode(directory, "test-" + nodes.size());
         nodes.add(node);
         return node;

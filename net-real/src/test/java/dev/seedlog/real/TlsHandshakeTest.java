@@ -9,9 +9,9 @@ import dev.seedlog.base.HostPort;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.env.NetworkException;
+import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;
-import dev.seedlog.env.contract.TestNode;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.contract.WorldTest;
 import dev.seedlog.real.network.SocketSettings;
@@ -41,7 +41,7 @@ class TlsHandshakeTest extends WorldTest {
     private static final byte[] HALF = {22, 3, 1, 2, 0, 1, 0, 1, (byte) 252, 3, 3};
 
     private final TestCertificates certificates = TestCertificates.get();
-    private TestNode node;
+    private ContractNode node;
     private Script server;
     private Script client;
     private final Peer serverEnd = new Peer();

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;
-import dev.seedlog.env.contract.TestNode;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.contract.WorldTest;
 import dev.seedlog.real.tls.TlsContext;
@@ -40,7 +40,7 @@ class WildcardCertificateTest extends WorldTest {
 
     @BeforeEach
     void listen() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         Script script = startScript(node);
         server = on(script, env -> {
             env.network().useTls(TLS, certificates.config(certificates.elsewhere()));

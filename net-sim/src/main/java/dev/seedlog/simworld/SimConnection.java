@@ -49,7 +49,7 @@ final class SimConnection implements Connection, Endpoint {
     private final HostPort local;
     private final HostPort remote;
     private final RandomSource random;
-    private final SendQueue queue = new SendQueue();
+    private final SimSendQueue queue = new SimSendQueue();
     private final Deque<byte[]> unread = new ArrayDeque<>();
     private final boolean chunked;
     private @Nullable Link way;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.env.NodeProgram;
 import dev.seedlog.env.SeededRandom;
-import dev.seedlog.env.contract.TestNode;
+import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.TestWorld;
 import java.util.function.BooleanSupplier;
 
@@ -28,7 +28,7 @@ final class ContractWorld implements TestWorld {
     }
 
     @Override
-    public TestNode node() {
+    public ContractNode node() {
         SimNode node = world.node("host" + ++names);
         node.disk().provide(DIRECTORY);
         return new Node(node);
@@ -49,7 +49,7 @@ final class ContractWorld implements TestWorld {
         // The world has no resources outside of this object.
     }
 
-    private final class Node implements TestNode {
+    private final class Node implements ContractNode {
         private final SimNode node;
 
         private Node(SimNode node) {
@@ -67,7 +67,7 @@ final class ContractWorld implements TestWorld {
         }
 
         @Override
-        public TestNode sibling() {
+        public ContractNode sibling() {
             return new Node(world.sibling("process" + ++names, node));
         }
 

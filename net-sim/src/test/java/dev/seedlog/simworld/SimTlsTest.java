@@ -7,9 +7,9 @@ import dev.seedlog.base.config.Config;
 import dev.seedlog.base.config.ConfigEntry;
 import dev.seedlog.base.config.TlsConfig;
 import dev.seedlog.env.CloseReason;
+import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;
-import dev.seedlog.env.contract.TestNode;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.contract.WorldTest;
 import java.util.List;
@@ -33,7 +33,7 @@ class SimTlsTest extends WorldTest {
 
     @BeforeEach
     void listen() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         client = startScript(world().node());
         address = on(startScript(node), env -> {
             env.network().useTls(TLS, config("ssl.keystore.location", "CN=server", "ssl.client.auth", "required"));

@@ -71,7 +71,7 @@ public final class TieredStorageSettings {
         if (!hasStore && node.has(ProcessRole.BROKER)) {
             throw config.invalid(ENABLE, "a broker needs an object store; set " + URL + " to " + URL_FORMS);
         }
-        LocalRetention.checkDefaults(node.topicDefaults());
+        LocalRetentionLimits.checkDefaults(node.topicDefaults());
     }
 
     /** The warning for an object store that is not used. */

@@ -59,18 +59,18 @@ final class ClassicMembership extends GroupMembership {
             leader.end();
             needsRejoin = true;
         }
-        if (state() == MemberState.STABLE && needsRejoin) {
-            become(MemberState.UNJOINED);
+        if (state() == ClientMemberState.STABLE && needsRejoin) {
+            become(ClientMemberState.UNJOINED);
         }
-        if (retry.armed() || state() != MemberState.UNJOINED && state() != MemberState.PREPARING) {
+        if (retry.armed() || state() != ClientMemberState.UNJOINED && state() != ClientMemberState.PREPARING) {
             return;
         }
         if (coordinator() == null) {
             return;
         }
-        if (state() == MemberState.UNJOINED) {
+        if (state() == ClientMemberState.UNJOINED) {
             isPrepared = false;
-            become(MemberState.PREPARING);
+            become(ClientMemberState.PREPARING);
             leader.end();
             owner().autoCommit(this::prepare);
         } else if (isPrepared) {
@@ -112,7 +112,7 @@ final class ClassicMembership extends GroupMembership {
 
     /** An eager member revokes all partitions before it joins. */
     private void prepare() {
-        if (state() == MemberState.PREPARING) {
+        if (state() == ClientMemberState.PREPARING) {
             if (!settings.protocol().cooperative()) {
                 owner().revoke(owner().owned());
             }
@@ -133,7 +133,7 @@ final class ClassicMembership extends GroupMembership {
             setGeneration(error == ErrorCode.UNKNOWN_MEMBER_ID ? GroupGeneration.NONE : generation().left());
             round++;
             heartbeat.stop();
-            become(MemberState.UNJOINED);
+            become(ClientMemberState.UNJOINED);
             leader.end();
             owner().lose(owner().owned());
             advance();
@@ -142,7 +142,7 @@ final class ClassicMembership extends GroupMembership {
 
     private void retryLater() {
         round++;
-        become(MemberState.UNJOINED);
+        become(ClientMemberState.UNJOINED);
         retry.startIn(backoffNanos);
     }
 
@@ -150,7 +150,7 @@ final class ClassicMembership extends GroupMembership {
         ClientChannel channel = requireNonNull(coordinator());
         needsRejoin = false;
         round++;
-        become(MemberState.JOINING);
+        become(ClientMemberState.JOINING);
         heartbeat.stop();
         ConsumerProtocol.Subscription subscription = new ConsumerProtocol.Subscription(
                 new TreeSet<>(owner().subscription().names()), owner().owned(), owner().ownedIn().id());
@@ -168,12 +168,12 @@ final class ClassicMembership extends GroupMembership {
             case NONE -> {
                 setGeneration(new GroupGeneration(response.generationId(), response.memberId()));
                 protocolName = response.protocolName();
-                become(MemberState.SYNCING);
+                become(ClientMemberState.SYNCING);
                 sync(response);
             }
             case MEMBER_ID_REQUIRED -> {
                 setGeneration(new GroupGeneration(GroupGeneration.NO_GENERATION, response.memberId()));
-                become(MemberState.UNJOINED);
+                become(ClientMemberState.UNJOINED);
                 advance();
             }
             default -> onRoundError(error);
@@ -205,7 +205,7 @@ final class ClassicMembership extends GroupMembership {
             return;
         }
         SortedSet<TopicPartition> assigned = ConsumerProtocol.assignment(response.assignment());
-        become(MemberState.STABLE);
+        become(ClientMemberState.STABLE);
         heartbeat.startIn(Nanos.ofMillis(settings.heartbeatIntervalMs()));
         SortedSet<TopicPartition> revoked = owner().owned();
         revoked.removeAll(assigned);
@@ -223,7 +223,7 @@ final class ClassicMembership extends GroupMembership {
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> onFenced(generation(), error);
             case REBALANCE_IN_PROGRESS -> {
                 round++;
-                become(MemberState.UNJOINED);
+                become(ClientMemberState.UNJOINED);
                 advance();
             }
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE -> {
@@ -241,8 +241,9 @@ final class ClassicMembership extends GroupMembership {
     }
 
     private void sendHeartbeat() {
-        boolean isDue = generation().known() && (state() == MemberState.STABLE || state() == MemberState.UNJOINED
-                || state() == MemberState.PREPARING);
+        boolean isDue =
+                generation().known() && (state() == ClientMemberState.STABLE || state() == ClientMemberState.UNJOINED
+                        || state() == ClientMemberState.PREPARING);
         if (!isDue) {
             return;
         }

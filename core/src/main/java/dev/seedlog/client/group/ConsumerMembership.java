@@ -93,7 +93,7 @@ final class ConsumerMembership extends GroupMembership {
     @Override
     void leave() {
         ClientChannel channel = coordinator();
-        if (channel == null || state() == MemberState.UNJOINED) {
+        if (channel == null || state() == ClientMemberState.UNJOINED) {
             stop(ErrorCode.NONE);
         } else {
             leaveWith(channel, Api.CONSUMER_GROUP_HEARTBEAT,
@@ -120,8 +120,8 @@ final class ConsumerMembership extends GroupMembership {
             stop(ErrorCode.UNSUPPORTED_VERSION);
             return;
         }
-        if (state() == MemberState.UNJOINED) {
-            become(MemberState.JOINING);
+        if (state() == ClientMemberState.UNJOINED) {
+            become(ClientMemberState.JOINING);
             listener.onJoining(generation());
         }
         Receiver receiver = new Receiver();
@@ -160,8 +160,8 @@ final class ConsumerMembership extends GroupMembership {
         if (response.assignment() != null) {
             assignment.update(response.assignment());
         }
-        if (state() == MemberState.JOINING) {
-            become(MemberState.RECONCILING);
+        if (state() == ClientMemberState.JOINING) {
+            become(ClientMemberState.RECONCILING);
         }
         advance();
     }
@@ -194,7 +194,7 @@ final class ConsumerMembership extends GroupMembership {
         cancelPending();
         assignment.clear();
         setGeneration(generation().left());
-        become(MemberState.UNJOINED);
+        become(ClientMemberState.UNJOINED);
         retryIn(cluster.settings().minBackoffNanos());
         owner().lose(owner().owned());
     }
@@ -213,7 +213,7 @@ final class ConsumerMembership extends GroupMembership {
         if (unassigned.isEmpty()) {
             acquire();
         } else {
-            become(MemberState.RECONCILING);
+            become(ClientMemberState.RECONCILING);
             revocation = new Revocation(unassigned);
             listener.onRevoking(unassigned, revocation::commit);
         }
@@ -222,7 +222,7 @@ final class ConsumerMembership extends GroupMembership {
     private void acquire() {
         SortedSet<TopicPartition> added = assignment.acquire();
         boolean isComplete = !assignment.hasUnknownTopics();
-        become(isComplete ? MemberState.STABLE : MemberState.RECONCILING);
+        become(isComplete ? ClientMemberState.STABLE : ClientMemberState.RECONCILING);
         if (!isComplete && owner().subscription().hasRegex()) {
             cluster.requestAllTopics();
         } else if (!isComplete) {

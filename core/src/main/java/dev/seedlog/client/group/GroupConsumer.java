@@ -81,7 +81,7 @@ public final class GroupConsumer {
     }
 
     /** The state of the membership. */
-    public MemberState state() {
+    public ClientMemberState state() {
         return membership.state();
     }
 

@@ -20,7 +20,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
 
     private final Owner owner;
     private final CoordinatorLookup lookup;
-    private MemberState state = MemberState.UNJOINED;
+    private ClientMemberState state = ClientMemberState.UNJOINED;
     private GroupGeneration generation = GroupGeneration.NONE;
 
     /** The consumer that uses the membership. */
@@ -73,7 +73,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
     /** Stops the timers, and ignores the responses to all earlier requests. */
     abstract void cancelPending();
 
-    final MemberState state() {
+    final ClientMemberState state() {
         return state;
     }
 
@@ -83,7 +83,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
 
     /** Whether the member is leaving or has stopped. */
     final boolean isClosing() {
-        return state == MemberState.LEAVING || state == MemberState.STOPPED;
+        return state == ClientMemberState.LEAVING || state == ClientMemberState.STOPPED;
     }
 
     /** The channel to the coordinator, or null if it is unknown or not ready. */
@@ -100,7 +100,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
     final void abandon() {
         cancelPending();
         lookup.stop();
-        become(MemberState.STOPPED);
+        become(ClientMemberState.STOPPED);
     }
 
     final Owner owner() {
@@ -111,7 +111,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
         generation = next;
     }
 
-    final void become(MemberState next) {
+    final void become(ClientMemberState next) {
         Invariant.check(next == state || state.next().contains(next), "client-member-state",
                 "group member changed from " + state + " to " + next);
         state = next;
@@ -126,7 +126,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
     /** Sends the last request, and stops after any response. */
     final void leaveWith(ClientChannel channel, Api api, WireMessage request) {
         cancelPending();
-        become(MemberState.LEAVING);
+        become(ClientMemberState.LEAVING);
         if (!channel.send(api, request, new LeaveReceiver())) {
             stop(ErrorCode.NONE);
         }
@@ -161,7 +161,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
         }
 
         private void finish() {
-            if (state == MemberState.LEAVING) {
+            if (state == ClientMemberState.LEAVING) {
                 stop(ErrorCode.NONE);
             }
         }

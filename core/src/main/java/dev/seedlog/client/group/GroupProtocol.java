@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public enum GroupProtocol {
     /** Classic and eager: members revoke all partitions before a rebalance. Topics are divided into ranges. */
-    RANGE("range", new RangeAssignor()),
+    RANGE("range", new ClientRangeAssignor()),
     /** Classic and cooperative: members keep the partitions that do not move (KIP-429). */
     COOPERATIVE_STICKY("cooperative-sticky", new CooperativeStickyAssignor()),
     /** The consumer protocol (KIP-848) with the coordinator's default assignor. */

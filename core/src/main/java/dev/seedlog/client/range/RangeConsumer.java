@@ -8,12 +8,12 @@ import dev.seedlog.client.ClusterClient;
 import dev.seedlog.client.fetch.FetchListener;
 import dev.seedlog.client.fetch.Fetcher;
 import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.ClientMemberState;
 import dev.seedlog.client.group.CommitListener;
 import dev.seedlog.client.group.GroupConsumer;
 import dev.seedlog.client.group.GroupGeneration;
 import dev.seedlog.client.group.GroupListener;
 import dev.seedlog.client.group.GroupSettings;
-import dev.seedlog.client.group.MemberState;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
@@ -95,7 +95,7 @@ public final class RangeConsumer implements ClosingConsumer {
 
     @Override
     public boolean isJoining() {
-        return member != null && member.state() != MemberState.STABLE;
+        return member != null && member.state() != ClientMemberState.STABLE;
     }
 
     /** Closes the consumer if it has read everything. */
@@ -146,7 +146,7 @@ public final class RangeConsumer implements ClosingConsumer {
 
     /** A member that is joining has a coordinator, and waits for the other members. */
     private boolean lacksCoordinator() {
-        return member != null && member.state() == MemberState.UNJOINED;
+        return member != null && member.state() == ClientMemberState.UNJOINED;
     }
 
     /** A partition that was added after the ends were set has no records in the range. */

@@ -2,13 +2,13 @@ package dev.seedlog.client.range;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClusterClient;
-import dev.seedlog.client.share.AcknowledgeType;
 import dev.seedlog.client.share.AcquiredRecord;
 import dev.seedlog.client.share.AssignedPartition;
+import dev.seedlog.client.share.ClientAcknowledgeType;
+import dev.seedlog.client.share.ClientShareRequest;
 import dev.seedlog.client.share.ShareConsumer;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.client.share.ShareListener;
-import dev.seedlog.client.share.ShareRequest;
-import dev.seedlog.client.share.ShareSettings;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
@@ -63,7 +63,7 @@ public final class ShareRangeConsumer implements ClosingConsumer {
         this.stalls = new StallDetector(env.timers(), settings.stallNanos(), this::unfinished,
                 () -> isJoining() && topics.stream().allMatch(cluster.view()::knows), listener::onStalled);
         this.consumer = new ShareConsumer(env, cluster,
-                new ShareSettings(settings.groupId(), FETCH_RECORDS, true, MAX_WAIT_MS, FETCH_BYTES), reader,
+                new ShareConsumerSettings(settings.groupId(), FETCH_RECORDS, true, MAX_WAIT_MS, FETCH_BYTES), reader,
                 new Deliveries());
         consumer.setMaxTotalRecords(remainingRecords);
         consumer.subscribe(topics);
@@ -98,7 +98,7 @@ public final class ShareRangeConsumer implements ClosingConsumer {
     private void flushAndAccept() {
         boolean isFlushed = listener.flush();
         if (isFlushed) {
-            unflushed.forEach(record -> record.acknowledge(AcknowledgeType.ACCEPT));
+            unflushed.forEach(record -> record.acknowledge(ClientAcknowledgeType.ACCEPT));
         }
         unflushed.clear();
         consumer.setMaxTotalRecords(remainingRecords);
@@ -136,7 +136,7 @@ public final class ShareRangeConsumer implements ClosingConsumer {
         }
 
         @Override
-        public void onCompleted(ShareRequest request, ErrorCode error) {
+        public void onCompleted(ClientShareRequest request, ErrorCode error) {
             for (AssignedPartition partition : request.fetched()) {
                 if (error != ErrorCode.NONE) {
                     stalls.onError(partition.name(), error);
@@ -151,7 +151,7 @@ public final class ShareRangeConsumer implements ClosingConsumer {
         }
 
         @Override
-        public void onAcknowledged(ShareRequest request, AssignedPartition partition, ErrorCode error) {
+        public void onAcknowledged(ClientShareRequest request, AssignedPartition partition, ErrorCode error) {
             if (error != ErrorCode.NONE) {
                 onAcceptFailed(error);
             }

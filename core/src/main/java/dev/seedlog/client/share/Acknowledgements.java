@@ -1,6 +1,6 @@
 package dev.seedlog.client.share;
 
-import dev.seedlog.client.share.ShareRequest.Range;
+import dev.seedlog.client.share.ClientShareRequest.Range;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -3,13 +3,13 @@ package dev.seedlog.client.share;
 /** The lock on one delivery of a record. It may be kept beyond the turn, unlike the bytes of the record. */
 public final class AcquiredRecord {
 
-    private final ShareSession session;
+    private final ClientShareSession session;
     private final AssignedPartition partition;
     private final long offset;
     private final int deliveryCount;
     private boolean isSettled;
 
-    AcquiredRecord(ShareSession session, AssignedPartition partition, long offset, int deliveryCount) {
+    AcquiredRecord(ClientShareSession session, AssignedPartition partition, long offset, int deliveryCount) {
         this.session = session;
         this.partition = partition;
         this.offset = offset;
@@ -34,11 +34,11 @@ public final class AcquiredRecord {
      *
      * @return false if the record was accepted, released or rejected before, or if its session has ended
      */
-    public boolean acknowledge(AcknowledgeType type) {
+    public boolean acknowledge(ClientAcknowledgeType type) {
         if (isSettled || !session.acknowledge(partition, offset, type)) {
             return false;
         }
-        isSettled = type != AcknowledgeType.RENEW;
+        isSettled = type != ClientAcknowledgeType.RENEW;
         return true;
     }
 }

@@ -26,13 +26,13 @@ import java.util.TreeSet;
  *
  * <pre>{@code
  * public void onRecord(AcquiredRecord acquired, RecordReader record) {
- *     acquired.acknowledge(process(record) ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
+ *     acquired.acknowledge(process(record) ? ClientAcknowledgeType.ACCEPT : ClientAcknowledgeType.RELEASE);
  * }
  * }</pre>
  *
- * <p>The consumer has a {@link ShareSession} with each leader. It fetches again from a broker only after all records
- * from there are accepted, released or rejected, so a slow application holds few locks. Requests leave in a turn of
- * their own, so callbacks may call any method, and the acknowledgements of one turn share a request.
+ * <p>The consumer has a {@link ClientShareSession} with each leader. It fetches again from a broker only after all
+ * records from there are accepted, released or rejected, so a slow application holds few locks. Requests leave in a
+ * turn of their own, so callbacks may call any method, and the acknowledgements of one turn share a request.
  */
 public final class ShareConsumer {
 
@@ -61,7 +61,7 @@ public final class ShareConsumer {
     private final ShareMessages messages;
     private final Timer turn;
     private final Timer backoff;
-    private final SortedMap<Integer, ShareSession> sessions = new TreeMap<>();
+    private final SortedMap<Integer, ClientShareSession> sessions = new TreeMap<>();
     private final Set<Integer> failedBrokers = new TreeSet<>();
     private final Sessions owner = new Sessions();
     private ShareListener listener;
@@ -75,7 +75,7 @@ public final class ShareConsumer {
     private boolean isStopped;
 
     /** A consumer that joins with its first subscription. */
-    public ShareConsumer(ShardEnv env, ClusterClient cluster, ShareSettings settings, RecordReader reader,
+    public ShareConsumer(ShardEnv env, ClusterClient cluster, ShareConsumerSettings settings, RecordReader reader,
             ShareListener listener) {
         this.cluster = cluster;
         this.reader = reader;
@@ -99,7 +99,7 @@ public final class ShareConsumer {
         membership.subscribe(topics);
     }
 
-    /** Replaces {@link ShareSettings#maxRecords} for later fetches. With 0, the consumer only acknowledges. */
+    /** Replaces {@link ShareConsumerSettings#maxRecords} for later fetches. With 0, the consumer only acknowledges. */
     public void setMaxRecords(int count) {
         maxRecords = count;
         wake();
@@ -107,7 +107,7 @@ public final class ShareConsumer {
 
     /**
      * Limits the records that all pending fetches ask for together. An application that wants only so many more records
-     * calls this after each response, and sets {@link ShareSettings#isRecordLimit}.
+     * calls this after each response, and sets {@link ShareConsumerSettings#isRecordLimit}.
      */
     public void setMaxTotalRecords(long count) {
         maxTotalRecords = count;
@@ -130,7 +130,7 @@ public final class ShareConsumer {
         turn.stop();
         backoff.stop();
         membership.abandon();
-        sessions.values().forEach(ShareSession::abandon);
+        sessions.values().forEach(ClientShareSession::abandon);
     }
 
     private void stop(ErrorCode why) {
@@ -153,7 +153,7 @@ public final class ShareConsumer {
     private void advance() {
         membership.advance();
         if (isClosing) {
-            sessions.values().forEach(ShareSession::close);
+            sessions.values().forEach(ClientShareSession::close);
         } else if (!isStopped) {
             updateAssignment();
             advanceSessions(byLeader());
@@ -169,10 +169,10 @@ public final class ShareConsumer {
     private void advanceSessions(Map<Integer, SortedSet<AssignedPartition>> byLeader) {
         List<Integer> brokerIds = new ArrayList<>(sessions.tailMap(firstBrokerId).keySet());
         brokerIds.addAll(sessions.headMap(firstBrokerId).keySet());
-        long room = maxTotalRecords - sessions.values().stream().mapToLong(ShareSession::requestedRecords).sum();
+        long room = maxTotalRecords - sessions.values().stream().mapToLong(ClientShareSession::requestedRecords).sum();
         boolean hasSkipped = false;
         for (int brokerId : brokerIds) {
-            ShareSession session = requireNonNull(sessions.get(brokerId));
+            ClientShareSession session = requireNonNull(sessions.get(brokerId));
             if (room <= 0 && session.isIdle() && !hasSkipped) {
                 hasSkipped = true;
                 firstBrokerId = brokerId;
@@ -214,14 +214,15 @@ public final class ShareConsumer {
                 int brokerId = requireNonNull(cluster.view().leader(partition.name())).nodeId();
                 byLeader.computeIfAbsent(brokerId, unseen -> new TreeSet<>()).add(partition);
                 sessions.computeIfAbsent(brokerId,
-                        unseen -> new ShareSession(owner, cluster, messages, brokerId, openedSessions++, channel));
+                        unseen -> new ClientShareSession(owner, cluster, messages, brokerId, openedSessions++,
+                                channel));
             }
         }
         return byLeader;
     }
 
     /** Callbacks of the sessions. */
-    private final class Sessions implements ShareSession.Owner {
+    private final class Sessions implements ClientShareSession.Owner {
 
         @Override
         public ShareListener listener() {

@@ -1,7 +1,7 @@
 package dev.seedlog.client.share;
 
 import dev.seedlog.base.BufferSlice;
-import dev.seedlog.client.share.ShareRequest.Range;
+import dev.seedlog.client.share.ClientShareRequest.Range;
 import dev.seedlog.record.BadBatchException;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordBatch;
@@ -59,7 +59,7 @@ final class ShareDecoder {
             sink.onCorrupt(Math.max(nextOffset, acquired.getFirst().firstOffset()), problem);
         }
         // Only a later batch proves a gap. A wrong one would make the group skip a record.
-        skipTo(Long.MAX_VALUE, AcknowledgeType.RELEASE);
+        skipTo(Long.MAX_VALUE, ClientAcknowledgeType.RELEASE);
     }
 
     /** Returns the defect of the first batch that cannot be read, or null. */
@@ -74,7 +74,7 @@ final class ShareDecoder {
             if (!batch.isControl() && batch.nextOffset() > acquired.getFirst().firstOffset()) {
                 decodeRecords(reader.wrap(batch));
             }
-            skipTo(batch.nextOffset(), AcknowledgeType.GAP);
+            skipTo(batch.nextOffset(), ClientAcknowledgeType.GAP);
         }
         return step == BatchCursor.Step.CORRUPT ? cursor.problem()
                 : step == BatchCursor.Step.TORN ? "the last batch is incomplete" : null;
@@ -82,7 +82,7 @@ final class ShareDecoder {
 
     private void decodeRecords(RecordReader records) {
         while (records.next()) {
-            skipTo(records.offset(), AcknowledgeType.GAP);
+            skipTo(records.offset(), ClientAcknowledgeType.GAP);
             AcquiredRecords range = acquired.peekFirst();
             if (range != null && range.firstOffset() <= records.offset() && nextOffset <= records.offset()) {
                 nextOffset = records.offset() + 1;
@@ -92,7 +92,7 @@ final class ShareDecoder {
     }
 
     /** Skips the acquired offsets below an offset. */
-    private void skipTo(long offset, AcknowledgeType type) {
+    private void skipTo(long offset, ClientAcknowledgeType type) {
         while (!acquired.isEmpty()) {
             AcquiredRecords range = acquired.getFirst();
             long first = Math.max(nextOffset, range.firstOffset());

@@ -7,7 +7,8 @@ import java.util.SortedSet;
 /**
  * Callbacks of a {@link ShareConsumer}. Each request causes {@link #onSent}, then {@link #onAcknowledged} for each of
  * its partitions with acknowledgements, then {@link #onRecord} for each record, and at last {@link #onCompleted}. A
- * request without a response has the error NETWORK_EXCEPTION; {@link ShareRequest#isRejection} classifies the others.
+ * request without a response has the error NETWORK_EXCEPTION; {@link ClientShareRequest#isRejection} classifies the
+ * others.
  */
 public interface ShareListener {
 
@@ -24,15 +25,15 @@ public interface ShareListener {
     default void onAssigned(SortedSet<AssignedPartition> partitions) {
     }
 
-    default void onSent(ShareRequest request) {
+    default void onSent(ClientShareRequest request) {
     }
 
     /** The result of a request's acknowledgements for a partition. The consumer never repeats them. */
-    default void onAcknowledged(ShareRequest request, AssignedPartition partition, ErrorCode error) {
+    default void onAcknowledged(ClientShareRequest request, AssignedPartition partition, ErrorCode error) {
     }
 
     /** A request has ended, with the error of the whole request. */
-    default void onCompleted(ShareRequest request, ErrorCode error) {
+    default void onCompleted(ClientShareRequest request, ErrorCode error) {
     }
 
     /** A fetch has failed for a partition. The consumer retries, whatever the error is. */

@@ -1,7 +1,7 @@
 package dev.seedlog.client.share;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.share.ShareRequest.Range;
+import dev.seedlog.client.share.ClientShareRequest.Range;
 import dev.seedlog.wire.message.ShareAcknowledgeRequest;
 import dev.seedlog.wire.message.ShareFetchRequest;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Builds the ShareFetch and ShareAcknowledge messages of a member. */
-record ShareMessages(ShareSettings settings, String memberId) {
+record ShareMessages(ShareConsumerSettings settings, String memberId) {
 
     /** The first version of both APIs with acquire modes and renewals. */
     static final short MIN_VERSION = 2;
@@ -25,7 +25,7 @@ record ShareMessages(ShareSettings settings, String memberId) {
     private static final byte RECORD_LIMIT = 1;
 
     /** A fetch, which names only the changes of the session's partitions, and those with acknowledgements. */
-    ShareFetchRequest fetch(ShareRequest request, int epoch, Set<AssignedPartition> inSession) {
+    ShareFetchRequest fetch(ClientShareRequest request, int epoch, Set<AssignedPartition> inSession) {
         SortedSet<AssignedPartition> named = new TreeSet<>(request.fetched());
         SortedSet<AssignedPartition> forgotten = new TreeSet<>(inSession);
         forgotten.removeAll(named);
@@ -44,7 +44,8 @@ record ShareMessages(ShareSettings settings, String memberId) {
                 .build();
     }
 
-    private static ShareFetchRequest.FetchPartition fetchPartition(AssignedPartition partition, ShareRequest request) {
+    private static ShareFetchRequest.FetchPartition fetchPartition(AssignedPartition partition,
+            ClientShareRequest request) {
         return ShareFetchRequest.FetchPartition.builder().partitionIndex(partition.name().partition())
                 .acknowledgementBatches(ranges(partition, request).stream()
                         .map(range -> ShareFetchRequest.AcknowledgementBatch.builder().firstOffset(range.firstOffset())
@@ -53,9 +54,9 @@ record ShareMessages(ShareSettings settings, String memberId) {
                 .build();
     }
 
-    ShareAcknowledgeRequest acknowledge(ShareRequest request, int epoch) {
+    ShareAcknowledgeRequest acknowledge(ClientShareRequest request, int epoch) {
         boolean renews = request.acknowledgements().values().stream().flatMap(List::stream)
-                .anyMatch(range -> range.type() == AcknowledgeType.RENEW);
+                .anyMatch(range -> range.type() == ClientAcknowledgeType.RENEW);
         return ShareAcknowledgeRequest.builder().groupId(settings.groupId()).memberId(memberId).shareSessionEpoch(epoch)
                 .isRenewAck(renews)
                 .topics(byTopic(request.acknowledgements().keySet(),
@@ -66,7 +67,7 @@ record ShareMessages(ShareSettings settings, String memberId) {
     }
 
     private static ShareAcknowledgeRequest.AcknowledgePartition acknowledgePartition(AssignedPartition partition,
-            ShareRequest request) {
+            ClientShareRequest request) {
         return ShareAcknowledgeRequest.AcknowledgePartition.builder().partitionIndex(partition.name().partition())
                 .acknowledgementBatches(ranges(partition, request).stream()
                         .map(range -> ShareAcknowledgeRequest.AcknowledgementBatch.builder()
@@ -76,7 +77,7 @@ record ShareMessages(ShareSettings settings, String memberId) {
                 .build();
     }
 
-    private static List<Range> ranges(AssignedPartition partition, ShareRequest request) {
+    private static List<Range> ranges(AssignedPartition partition, ClientShareRequest request) {
         return request.acknowledgements().getOrDefault(partition, List.of());
     }
 

@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param tasks the tasks of each subtopology, in their order; empty unless the topology is ready
  * @param missing the internal topics to create
  */
-record ConfiguredTopology(Topology topology, long metadataHash, StreamsGroupHeartbeatResponse.@Nullable Status status,
+record ConfiguredTopology(StreamsTopology topology, long metadataHash,
+        StreamsGroupHeartbeatResponse.@Nullable Status status,
         List<StickyAssignor.Subtopology> tasks, List<CreateTopicsRequest.CreatableTopic> missing, long statelessTasks,
         long statefulTasks) {
 
     private static final int MAX_NAMED_TOPICS = 3;
     private static final short DEFAULT_REPLICATION_FACTOR = -1;
 
-    private ConfiguredTopology(Topology topology, long metadataHash,
+    private ConfiguredTopology(StreamsTopology topology, long metadataHash,
             StreamsGroupHeartbeatResponse.@Nullable Status status, List<StickyAssignor.Subtopology> tasks,
             List<CreateTopicsRequest.CreatableTopic> missing) {
         this(topology, metadataHash, status, tasks, missing,
@@ -40,7 +41,7 @@ record ConfiguredTopology(Topology topology, long metadataHash, StreamsGroupHear
      *
      * @throws RejectedException with STREAMS_INVALID_TOPOLOGY if no topics could make it ready
      */
-    static ConfiguredTopology of(Topology topology, long metadataHash, TopicsImage topics) {
+    static ConfiguredTopology of(StreamsTopology topology, long metadataHash, TopicsImage topics) {
         topology.requireValid();
         Collection<Subtopology> all = topology.subtopologies().values();
         List<String> missingSources = all.stream().flatMap(each -> each.sourceTopics().stream())
@@ -55,7 +56,7 @@ record ConfiguredTopology(Topology topology, long metadataHash, StreamsGroupHear
                     StreamsStatus.INCORRECTLY_PARTITIONED_TOPICS.with(counts.mismatch()), List.of(), List.of());
         }
         SortedMap<String, CreateTopicsRequest.CreatableTopic> missing = new TreeMap<>();
-        all.stream().flatMap(Topology::internalTopics).filter(topic -> topics.topic(topic.name()) == null)
+        all.stream().flatMap(StreamsTopology::internalTopics).filter(topic -> topics.topic(topic.name()) == null)
                 .forEach(topic -> missing.put(topic.name(), creatable(topic, counts.of(topic))));
         if (!missing.isEmpty()) {
             return new ConfiguredTopology(topology, metadataHash, StreamsStatus.MISSING_INTERNAL_TOPICS

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionCounts {
 
-    private final Topology topology;
+    private final StreamsTopology topology;
     private final TopicsImage topics;
     private final Map<String, Integer> derived = new TreeMap<>();
     private @Nullable String mismatch;
@@ -41,7 +41,7 @@ final class PartitionCounts {
      *
      * @throws RejectedException with STREAMS_INVALID_TOPOLOGY if no source leads to a repartition topic
      */
-    PartitionCounts(Topology topology, TopicsImage topics) {
+    PartitionCounts(StreamsTopology topology, TopicsImage topics) {
         this.topology = topology;
         this.topics = topics;
         deriveRepartitionTopics();
@@ -66,7 +66,7 @@ final class PartitionCounts {
     }
 
     int tasksOf(Subtopology subtopology) {
-        return Topology.sources(subtopology).stream().mapToInt(this::countOf).max().orElse(0);
+        return StreamsTopology.sources(subtopology).stream().mapToInt(this::countOf).max().orElse(0);
     }
 
     /** The first contradiction between the counts, as a sentence; null if there is none. */

@@ -78,8 +78,8 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
      *
      * @throws RejectedException with INVALID_REQUEST if the other members have another topology
      */
-    void join(Topology topology) {
-        Topology known = group.topology();
+    void join(StreamsTopology topology) {
+        StreamsTopology known = group.topology();
         if (group.isEmpty()) {
             group.delayUntil(decision().at().nowNanos() + Nanos.ofMillis(config.initialDelayMs(group.id())));
         }

@@ -31,7 +31,7 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     /** Limits the CreateTopics requests of a large group whose topics cannot be created. */
     private static final long CREATION_INTERVAL_NANOS = Nanos.ofMillis(500);
 
-    private @Nullable Topology topology;
+    private @Nullable StreamsTopology topology;
     private int validatedTopologyEpoch = NONE;
     private int standbyReplicas = NONE;
     private String requiredTags = "";
@@ -104,11 +104,11 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     }
 
     /** Null only while a log is loaded, or if its record was lost. */
-    @Nullable Topology topology() {
+    @Nullable StreamsTopology topology() {
         return topology;
     }
 
-    void setTopology(@Nullable Topology value) {
+    void setTopology(@Nullable StreamsTopology value) {
         topology = value;
         configured = null;
     }

@@ -15,7 +15,7 @@ final class StreamsGroupDescriber {
     }
 
     static StreamsGroupDescribeResponse.DescribedGroup describe(StreamsGroup group, TopicsImage topics) {
-        Topology topology = group.topology();
+        StreamsTopology topology = group.topology();
         return StreamsGroupDescribeResponse.DescribedGroup.builder().groupId(group.id()).groupState(group.stateName())
                 .groupEpoch(group.epoch()).assignmentEpoch(group.targetEpoch().epoch())
                 .topology(topology == null ? null : StreamsGroupDescribeResponse.Topology.builder()

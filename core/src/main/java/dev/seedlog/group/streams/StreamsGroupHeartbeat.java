@@ -106,7 +106,7 @@ final class StreamsGroupHeartbeat {
                 .acceptableRecoveryLag(config.acceptableRecoveryLag(group.id()))
                 .endpointInformationEpoch(group.endpointsEpoch())
                 .partitionsByUserEndpoint(request.endpointInformationEpoch() == group.endpointsEpoch() ? null
-                        : Endpoints.of(group, context.env().topics().topics()));
+                        : InteractiveQueryEndpoints.of(group, context.env().topics().topics()));
     }
 
     private static List<StreamsGroupHeartbeatResponse.Status> status(StreamsGroup group,

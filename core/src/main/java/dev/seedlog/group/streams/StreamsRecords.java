@@ -51,7 +51,7 @@ record StreamsRecords(StreamsGroup group) implements ModernRecords<TaskKey, Stre
         return StreamsGroupMetadataKey.builder().groupId(group.id()).build();
     }
 
-    GroupRecord topology(@Nullable Topology value) {
+    GroupRecord topology(@Nullable StreamsTopology value) {
         return new GroupRecord(CoordinatorRecordType.STREAMS_GROUP_TOPOLOGY,
                 StreamsGroupTopologyKey.builder().groupId(group.id()).build(), value == null ? null : value.value());
     }

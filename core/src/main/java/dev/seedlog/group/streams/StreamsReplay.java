@@ -58,7 +58,8 @@ final class StreamsReplay extends ModernReplay<TaskKey, StreamsMetadata, Streams
         } else if (record.key() instanceof StreamsGroupTopologyKey key) {
             change(key.groupId(), any == null,
                     group -> group
-                            .setTopology(any instanceof StreamsGroupTopologyValue value ? new Topology(value) : null));
+                            .setTopology(any instanceof StreamsGroupTopologyValue value ? new StreamsTopology(value)
+                                    : null));
         } else if (record.key() instanceof StreamsGroupTargetAssignmentMetadataKey key) {
             setTargetEpoch(key.groupId(), any instanceof StreamsGroupTargetAssignmentMetadataValue value
                     ? new TargetEpoch(value.assignmentEpoch(), value.assignmentTimestamp()) : null);

@@ -78,8 +78,8 @@ final class StreamsRequests {
      *
      * @throws RejectedException with STREAMS_INVALID_TOPOLOGY if its structure has a flaw
      */
-    static Topology topology(StreamsGroupHeartbeatRequest.Topology sent) {
-        Topology topology = new Topology(StreamsGroupTopologyValue.builder().epoch(sent.epoch())
+    static StreamsTopology topology(StreamsGroupHeartbeatRequest.Topology sent) {
+        StreamsTopology topology = new StreamsTopology(StreamsGroupTopologyValue.builder().epoch(sent.epoch())
                 .subtopologies(sent.subtopologies().stream().map(StreamsRequests::subtopology).toList()).build());
         topology.requireValid();
         return topology;

@@ -68,7 +68,8 @@ final class StoppedLog implements LogView {
     }
 
     private boolean isMarked(Segment segment) {
-        return markers.stream().anyMatch(marker -> marker.marksDamagedBytes() && marker.offset() == segment.baseOffset());
+        return markers.stream()
+                .anyMatch(marker -> marker.marksDamagedBytes() && marker.offset() == segment.baseOffset());
     }
 
     private void verify(Segment segment) {

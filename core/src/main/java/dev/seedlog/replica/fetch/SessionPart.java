@@ -31,9 +31,6 @@ public final class SessionPart implements FollowerLiveness {
     private @Nullable FetchReader reader;
     private long lastFetchNanos;
 
-    public SessionPart() {
-    }
-
     @Override
     public long lastFetchNanos() {
         return lastFetchNanos;

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * that epoch 3 ends at 10. The partition is TRUNCATING until that end is durable, and then fetches at 10. A log with
  * leader epochs is never truncated to its own high watermark, which may be behind the committed records (KIP-101).
  *
- * <p>{@link FetchedBatches} decides which batches of a response are valid. While a {@link FollowerRepair} is active, it
- * chooses the fetch offset and gets these batches instead of the log.
+ * <p>{@link AppendableBatches} decides which batches of a response are valid. While a {@link FollowerRepair} is active,
+ * it chooses the fetch offset and gets these batches instead of the log.
  */
 public final class FollowedPartition {
 
@@ -215,8 +215,8 @@ public final class FollowedPartition {
      * @return the reason why the response is rejected; otherwise null
      */
     @Nullable String append(BufferSlice records, long leaderGapsBelow) {
-        FetchedBatches valid =
-                FetchedBatches.check(records, fetchOffset(), leaderEpoch, leaderGapsBelow, new BatchCursor());
+        AppendableBatches valid =
+                AppendableBatches.check(records, fetchOffset(), leaderEpoch, leaderGapsBelow, new BatchCursor());
         if (valid.problem() != null) {
             return valid.problem();
         }

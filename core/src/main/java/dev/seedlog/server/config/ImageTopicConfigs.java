@@ -2,7 +2,7 @@ package dev.seedlog.server.config;
 
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.config.BrokerConfigKeys;
-import dev.seedlog.base.config.LocalRetention;
+import dev.seedlog.base.config.LocalRetentionLimits;
 import dev.seedlog.base.config.NodeConfig;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.base.config.TopicConfigKeys;
@@ -110,8 +110,9 @@ public final class ImageTopicConfigs implements TopicConfigs {
         boolean copies = !config.getBoolean(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE)
                 && !cleanup.contains("compact");
         return new TieringConfig(true, copies,
-                LocalRetention.TIME.limit(config), LocalRetention.SIZE.limit(config),
-                LocalRetention.TIME.copyLag(config), LocalRetention.SIZE.copyLag(config), config.restoredOffsets());
+                LocalRetentionLimits.TIME.limit(config), LocalRetentionLimits.SIZE.limit(config),
+                LocalRetentionLimits.TIME.copyLag(config), LocalRetentionLimits.SIZE.copyLag(config),
+                config.restoredOffsets());
     }
 
     private TopicSettings settingsOf(TopicConfig config) {

@@ -9,7 +9,7 @@ import static dev.seedlog.base.config.TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OF
 import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.ConfigException;
 import dev.seedlog.base.config.ConfigKey;
-import dev.seedlog.base.config.LocalRetention;
+import dev.seedlog.base.config.LocalRetentionLimits;
 import dev.seedlog.base.config.TopicConfig;
 import dev.seedlog.base.config.TopicConfigKeys;
 import dev.seedlog.metadata.ConfigResource;
@@ -61,7 +61,7 @@ final class TieredTopicValidator {
             requireUncompacted(configs, after, values.containsKey(CLEANUP_POLICY.name()));
         }
         if (!wasTiered || differ(before, after, RETENTION_KEYS)) {
-            LocalRetention.checkTopic(after);
+            LocalRetentionLimits.checkTopic(after);
         }
     }
 
@@ -109,7 +109,7 @@ final class TieredTopicValidator {
         TopicConfig before = effective.defaults(configs, brokers, configs.of(brokers));
         TopicConfig after = effective.defaults(configs, brokers, values);
         if (differ(before, after, RETENTION_KEYS)) {
-            LocalRetention.checkDefaults(after);
+            LocalRetentionLimits.checkDefaults(after);
         }
         if (compacts(after) && !compacts(before)) {
             configs.byResource().forEach((resource, own) -> requireUnaffectedByPolicy(configs, resource, own));

@@ -22,7 +22,7 @@ public final class ProducerIdBlocks implements ProducerIds {
     private record Waiter(Runnable onAvailable, Runnable onFailure) {
     }
 
-    /** {@code controller} requests a block. */
+    /** {@code controller} requests a block of producer ids. */
     public ProducerIdBlocks(Consumer<Reply<AllocateProducerIdsResponse>> controller) {
         this.controller = controller;
     }

@@ -35,7 +35,7 @@ class AssignorsTest {
         member("b", 1, List.of("orders"));
         assertEquals(Map.of("a", List.of(at("bills", 0), at("bills", 1), at("orders", 0), at("orders", 1)),
                 "b", List.of(at("orders", 2))),
-                new RangeAssignor().assign(new TreeMap<>(Map.of("orders", 3, "bills", 2)), members));
+                new ClientRangeAssignor().assign(new TreeMap<>(Map.of("orders", 3, "bills", 2)), members));
     }
 
     @Test

@@ -44,7 +44,7 @@ class ShareDecoderTest {
                 }
 
                 @Override
-                public void onSkipped(ShareRequest.Range range) {
+                public void onSkipped(ClientShareRequest.Range range) {
                     events.add(range.type() + " " + range.firstOffset() + "-" + range.lastOffset());
                 }
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Uuid;
 import dev.seedlog.controller.ControllerFixture;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
@@ -48,7 +48,8 @@ class BrokerHeartbeatHandlerTest {
     void aHeartbeatThatChangesNothingGetsAResponseAtOnceAndWritesNothing() {
         cluster.start(0);
         long before = cluster.log.endOffset();
-        Recorder<BrokerHeartbeatResponse> reply = cluster.submit(BrokerHeartbeatHandler.CALL, cluster.beat(0).build());
+        RecordingReply<BrokerHeartbeatResponse> reply =
+                cluster.submit(BrokerHeartbeatHandler.CALL, cluster.beat(0).build());
 
         assertFalse(reply.response().isFenced());
         assertEquals(before, cluster.log.endOffset());
@@ -57,8 +58,9 @@ class BrokerHeartbeatHandlerTest {
     @Test
     void aHeartbeatReturnsOnlyCommittedState() {
         cluster.register(0);
-        Recorder<BrokerHeartbeatResponse> first = cluster.submit(BrokerHeartbeatHandler.CALL, cluster.beat(0).build());
-        Recorder<BrokerHeartbeatResponse> second =
+        RecordingReply<BrokerHeartbeatResponse> first =
+                cluster.submit(BrokerHeartbeatHandler.CALL, cluster.beat(0).build());
+        RecordingReply<BrokerHeartbeatResponse> second =
                 cluster.submit(BrokerHeartbeatHandler.CALL, cluster.beat(0).build());
         assertFalse(first.isDone() || second.isDone());
         cluster.commit();

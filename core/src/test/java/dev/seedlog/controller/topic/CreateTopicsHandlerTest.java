@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.controller.ControllerFixture;
-import dev.seedlog.machine.Recorder;
+import dev.seedlog.machine.RecordingReply;
 import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.wire.ErrorCode;
@@ -161,7 +161,7 @@ class CreateTopicsHandlerTest {
     void moreThanOneOperationMayWriteIsRejectedAsAWhole() {
         long before = cluster.log.endOffset();
         for (int partitions : new int[] {10_000, Integer.MAX_VALUE}) {
-            Recorder<CreateTopicsResponse> reply = cluster.submit(CreateTopicsHandler.CALL,
+            RecordingReply<CreateTopicsResponse> reply = cluster.submit(CreateTopicsHandler.CALL,
                     CreateTopicsRequest.builder().topics(List.of(topic("small", 1, 1).build(),
                             topic("large", partitions, 1).build())).build());
             cluster.commit();
@@ -208,8 +208,8 @@ class CreateTopicsHandlerTest {
     @Test
     void theResponseWaitsForTheCommitAndTheNextRequestSeesTheTopicAtOnce() {
         CreateTopicsRequest request = CreateTopicsRequest.builder().topics(List.of(topic("a", 1, 1).build())).build();
-        Recorder<CreateTopicsResponse> first = cluster.submit(CreateTopicsHandler.CALL, request);
-        Recorder<CreateTopicsResponse> second = cluster.submit(CreateTopicsHandler.CALL, request);
+        RecordingReply<CreateTopicsResponse> first = cluster.submit(CreateTopicsHandler.CALL, request);
+        RecordingReply<CreateTopicsResponse> second = cluster.submit(CreateTopicsHandler.CALL, request);
         assertFalse(first.isDone() || second.isDone());
         cluster.commit();
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The contract of {@code Disk} in both worlds: names, directories and locks. */
 public abstract class DiskContract extends WorldTest {
 
-    private TestNode node;
+    private ContractNode node;
     private Script shard;
     private String directory;
 
@@ -248,7 +248,7 @@ public abstract class DiskContract extends WorldTest {
 
     @Test
     void nodesHaveDisksOfTheirOwn() {
-        TestNode elsewhere = world().node();
+        ContractNode elsewhere = world().node();
         Script other = startScript(elsewhere);
         run(shard, env -> put(env.disk(), path("f"), "here"));
         assertArrayEquals(new Object[0], on(other, env -> env.disk().list(elsewhere.scratchDirectory())).toArray());

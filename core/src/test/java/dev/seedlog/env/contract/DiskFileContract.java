@@ -24,7 +24,7 @@ public abstract class DiskFileContract extends WorldTest {
 
     @BeforeEach
     final void openFile() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         shard = startScript(node);
         path = node.scratchDirectory() + "/file";
         file = on(shard, env -> env.disk().open(path, OpenMode.CREATE_NEW));

@@ -26,7 +26,7 @@ public abstract class FileSendingContract extends WorldTest {
 
     private final Peer sendingEnd = new Peer();
     private final Peer receivingEnd = new Peer();
-    private TestNode senderNode;
+    private ContractNode senderNode;
     private Script sender;
     private Connection connection;
     private Script receiver;
@@ -36,7 +36,7 @@ public abstract class FileSendingContract extends WorldTest {
     final void openFileAndConnection() {
         senderNode = world().node();
         sender = startScript(senderNode);
-        TestNode receiverNode = world().node();
+        ContractNode receiverNode = world().node();
         receiver = startScript(receiverNode);
         HostPort address = listen(receiver, receiverNode, receivingEnd);
         connection = connect(sender, address, sendingEnd, receivingEnd);

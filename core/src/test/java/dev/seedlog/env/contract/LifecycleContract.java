@@ -88,7 +88,7 @@ public abstract class LifecycleContract extends WorldTest {
 
     @Test
     void aCleanStopTakesAsManyTurnsAsItNeedsAndEndsTheProcess() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         node.start(2, Diary::new);
         world().runUntil("both started", () -> calls.contains("ended 0") && calls.contains("ended 1"));
         assertTrue(node.running());
@@ -107,7 +107,7 @@ public abstract class LifecycleContract extends WorldTest {
 
     @Test
     void aNodeReportsThatItIsReady() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         Script shard = startScript(node);
         HostPort address = new HostPort(node.host(), 9092);
         run(shard, env -> shard.control().ready(address));
@@ -117,7 +117,7 @@ public abstract class LifecycleContract extends WorldTest {
 
     @Test
     void aFatalErrorEndsTheNodeWithItsReason() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         Script shard = startScript(node);
         shard.submit(env -> shard.control().fatal(2, "the port is taken"));
         world().runUntil("it ended", () -> !node.running());
@@ -127,7 +127,7 @@ public abstract class LifecycleContract extends WorldTest {
 
     @Test
     void theConnectionsOfAnEndedProcessAreClosed() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         Script server = startScript(node);
         Script client = startScript(world().node());
         Peer serverEnd = new Peer();
@@ -145,7 +145,7 @@ public abstract class LifecycleContract extends WorldTest {
 
     @Test
     void aProcessCanBeStartedAgain() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         Script first = startScript(node);
         Peer serverEnd = new Peer();
         HostPort address = listen(first, node, serverEnd);

@@ -26,7 +26,7 @@ public abstract class NetworkContract extends WorldTest {
     private static final int LARGE = 6 * 1024 * 1024;
     private static final int REFUSED_AT_THE_LATEST = 512 * 1024 * 1024;
 
-    private TestNode serverNode;
+    private ContractNode serverNode;
     private Script server;
     private Script client;
     private final Peer serverEnd = new Peer();

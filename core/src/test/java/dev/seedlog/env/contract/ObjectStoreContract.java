@@ -41,7 +41,7 @@ public abstract class ObjectStoreContract extends WorldTest {
 
     @BeforeEach
     final void startNode() {
-        TestNode node = world().node();
+        ContractNode node = world().node();
         config = newLocation(node.scratchDirectory());
         shard = startScript(node);
         client = clientOf(config);

@@ -20,7 +20,7 @@ public abstract class SharedListenersContract extends WorldTest {
 
     private static final int SHARDS = 3;
 
-    private TestNode node;
+    private ContractNode node;
     private List<Script> shards;
     private Script client;
     private final List<Integer> acceptedBy = Collections.synchronizedList(new ArrayList<>());
@@ -108,7 +108,7 @@ public abstract class SharedListenersContract extends WorldTest {
 
     @Test
     void onlyAListenerOfTheNodeCanBeShared() {
-        TestNode other = world().node();
+        ContractNode other = world().node();
         Script stranger = startScript(other);
         HostPort nobody = new HostPort(node.host(), first.boundTo().port() == 1 ? 2 : 1);
         assertThrows(NetworkException.class, () -> run(shards.get(1), env -> env.network().share(nobody,

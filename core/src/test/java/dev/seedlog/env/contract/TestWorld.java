@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 public interface TestWorld extends AutoCloseable {
 
     /** Creates a machine with a disk of its own. Nothing runs on it yet. */
-    TestNode node();
+    ContractNode node();
 
     /**
      * Lets time pass until the condition holds.

@@ -39,12 +39,12 @@ public abstract class WorldTest {
     }
 
     /** Starts a node of one shard that runs the code of {@link #on}. */
-    protected final Script startScript(TestNode node) {
+    protected final Script startScript(ContractNode node) {
         return startScripts(node, 1).get(0);
     }
 
     /** Starts a node whose shards run the code of {@link #on}. */
-    protected final List<Script> startScripts(TestNode node, int shards) {
+    protected final List<Script> startScripts(ContractNode node, int shards) {
         Script[] scripts = new Script[shards];
         node.start(shards, (env, control) -> {
             Script script = new Script(env, control);
@@ -95,7 +95,7 @@ public abstract class WorldTest {
     }
 
     /** Opens a listener whose connections are all served by {@code peer}. */
-    protected final HostPort listen(Script shard, TestNode node, Peer peer) {
+    protected final HostPort listen(Script shard, ContractNode node, Peer peer) {
         Listener listener = on(shard, env -> env.network().listen(new HostPort(node.host(), 0), peer::accepted));
         return listener.boundTo();
     }

@@ -2,6 +2,7 @@ package dev.seedlog.histories.check;
 
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Finding;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
@@ -10,7 +11,6 @@ import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Seen;
 import dev.seedlog.histories.ShareValue;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.collection.QueueChecker;
 import dev.seedlog.histories.collection.SetChecker;
@@ -56,7 +56,7 @@ public final class HistoryChecker implements OpSink {
         }
         if (op.isNemesis()) {
             if (op.value() instanceof Seen reported) {
-                seen.add(reported.anomaly(), Violation.NO_KEY, reported.what(), op.index());
+                seen.add(reported.anomaly(), HistoryViolation.NO_KEY, reported.what(), op.index());
             } else if (op.value() instanceof KeyProfile profile) {
                 names.put(profile.key(), profile.topicPartition());
             }

@@ -1,11 +1,11 @@
 package dev.seedlog.histories.collection;
 
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -115,8 +115,10 @@ public final class QueueChecker implements OpSink {
                 return;
             }
             if (surely && isGone(element)) {
-                violations.add(LOST, Violation.NO_KEY, "value " + value + " was enqueued and never dequeued, and the "
-                        + "queue was found empty later", element.askedAt, element.acknowledgedAt, lastFoundEmpty);
+                violations.add(LOST, HistoryViolation.NO_KEY,
+                        "value " + value + " was enqueued and never dequeued, and the "
+                                + "queue was found empty later",
+                        element.askedAt, element.acknowledgedAt, lastFoundEmpty);
             } else {
                 missing++;
             }
@@ -143,11 +145,13 @@ public final class QueueChecker implements OpSink {
     private static void cameOut(long value, Element element, Violations violations) {
         int possible = element.asked - element.rejected;
         if (element.taken > possible) {
-            violations.add(possible == 0 ? UNEXPECTED : DUPLICATED, Violation.NO_KEY, "value " + value + " came out "
-                    + element.taken + " times, and went in " + possible + " times at most", element.askedAt,
+            violations.add(possible == 0 ? UNEXPECTED : DUPLICATED, HistoryViolation.NO_KEY,
+                    "value " + value + " came out "
+                            + element.taken + " times, and went in " + possible + " times at most",
+                    element.askedAt,
                     element.acknowledgedAt, element.takenAt);
         } else if (element.takenEarlyAt >= 0) {
-            violations.add(UNEXPECTED, Violation.NO_KEY, "value " + value + " came out before it was enqueued",
+            violations.add(UNEXPECTED, HistoryViolation.NO_KEY, "value " + value + " came out before it was enqueued",
                     element.takenEarlyAt, element.askedAt);
         }
     }

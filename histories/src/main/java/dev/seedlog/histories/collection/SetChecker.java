@@ -1,11 +1,11 @@
 package dev.seedlog.histories.collection;
 
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,12 +113,14 @@ public final class SetChecker implements OpSink {
         if (element.firstReadAt >= 0 && element.possibleAdds == 0) {
             String why = element.addedAt < 0 ? "was never added"
                     : element.firstReadAt < element.addedAt ? "was added later" : "was rejected";
-            violations.add(UNEXPECTED, Violation.NO_KEY, "value " + value + " was read, and " + why, element.addedAt,
+            violations.add(UNEXPECTED, HistoryViolation.NO_KEY, "value " + value + " was read, and " + why,
+                    element.addedAt,
                     element.firstReadAt);
         } else if (element.missingAt > element.knownAt) {
             boolean lost = element.missingAt > element.shownAt;
-            violations.add(lost ? LOST : STALE, Violation.NO_KEY, "value " + value + " was known to be there, and a "
-                    + "read did not show it" + (lost ? ", nor did a later one" : ", though a later one did"),
+            violations.add(lost ? LOST : STALE, HistoryViolation.NO_KEY,
+                    "value " + value + " was known to be there, and a "
+                            + "read did not show it" + (lost ? ", nor did a later one" : ", though a later one did"),
                     element.addedAt, element.knownAt, element.missingAt, element.missingResponse);
         }
     }

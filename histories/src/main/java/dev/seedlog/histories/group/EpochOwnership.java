@@ -2,8 +2,8 @@ package dev.seedlog.histories.group;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -136,9 +136,11 @@ final class EpochOwnership {
     void assigned(OpValue.Membership value, long index) {
         Member member = member(value.member());
         if (!member.isClassic && value.generation() < member.epoch) {
-            violations.add(GroupAnomaly.NONMONOTONIC_GENERATION, Violation.NO_KEY, "member " + member.id + " of group "
-                    + group + " had epoch " + member.epoch + " and then epoch " + value.generation()
-                    + " without a join", member.epochSince, index);
+            violations.add(GroupAnomaly.NONMONOTONIC_GENERATION, HistoryViolation.NO_KEY,
+                    "member " + member.id + " of group "
+                            + group + " had epoch " + member.epoch + " and then epoch " + value.generation()
+                            + " without a join",
+                    member.epochSince, index);
         }
         member.epoch = value.generation();
         member.epochSince = index;

@@ -2,11 +2,11 @@ package dev.seedlog.histories.group;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ public final class GroupChecker implements OpSink {
     }
 
     /** Ends the history and returns a few violations of each kind. */
-    public List<Violation> finish() {
+    public List<HistoryViolation> finish() {
         return violations.kept();
     }
 
@@ -167,7 +167,7 @@ public final class GroupChecker implements OpSink {
                 if (op.type() == OpType.OK && began.byEpoch != null) {
                     began.byEpoch.succeeded(done, op.index());
                 } else if (op.type() == OpType.OK && began.overtakenAt >= 0) {
-                    violations.add(GroupAnomaly.STALE_COMMIT, Violation.NO_KEY, "a commit of generation "
+                    violations.add(GroupAnomaly.STALE_COMMIT, HistoryViolation.NO_KEY, "a commit of generation "
                             + value.generation() + " of group " + value.group() + " succeeded, which began after a "
                             + "later one was joined", began.overtakenAt, began.op.index(), op.index());
                 }

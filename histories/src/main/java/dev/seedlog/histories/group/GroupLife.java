@@ -2,8 +2,8 @@ package dev.seedlog.histories.group;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ final class GroupLife {
     void assigned(OpValue.Membership value, int process, long index) {
         Member member = members.computeIfAbsent(value.member(), Member::new);
         if (value.generation() < member.generation) {
-            violations.add(GroupAnomaly.NONMONOTONIC_GENERATION, Violation.NO_KEY, "member " + value.member()
+            violations.add(GroupAnomaly.NONMONOTONIC_GENERATION, HistoryViolation.NO_KEY, "member " + value.member()
                     + " of group " + group + " was in generation " + member.generation + " and then joined generation "
                     + value.generation(), member.assignedAt, index);
         }

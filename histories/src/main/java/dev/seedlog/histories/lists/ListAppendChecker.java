@@ -2,13 +2,13 @@ package dev.seedlog.histories.lists;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.UnjudgeableHistoryException;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,7 +129,7 @@ public final class ListAppendChecker implements OpSink {
                     entries.add(possible.get(number).invokedAt());
                     entries.add(possible.get(number).returnedAt());
                 }
-                violations.add(kind.anomaly(), Violation.NO_KEY, cycle.size()
+                violations.add(kind.anomaly(), HistoryViolation.NO_KEY, cycle.size()
                         + " transactions each of which came before the next one, and the last one before the first",
                         entries.toArray(Long[]::new));
                 graph.mark(cycle, done);

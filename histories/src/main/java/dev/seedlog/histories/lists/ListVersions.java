@@ -2,8 +2,8 @@ package dev.seedlog.histories.lists;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Mop;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +60,7 @@ final class ListVersions {
             if (!values.subList(0, Math.min(before.size(), values.size())).equals(before)) {
                 ListTxn one = requireNonNull(reads.get(before));
                 ListTxn other = requireNonNull(reads.get(values));
-                violations.add(ListAnomaly.INCOMPATIBLE_ORDER, Violation.NO_KEY, "list " + key + " was read as "
+                violations.add(ListAnomaly.INCOMPATIBLE_ORDER, HistoryViolation.NO_KEY, "list " + key + " was read as "
                         + before + " and as " + values, one.invokedAt(), one.returnedAt(), other.invokedAt(),
                         other.returnedAt());
                 return;

@@ -1,8 +1,8 @@
 package dev.seedlog.histories.lists;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.OpType;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,7 +96,7 @@ final class ReadCheck {
     }
 
     private void report(String anomaly, ListTxn one, String what, ListTxn other) {
-        violations.add(anomaly, Violation.NO_KEY, what, one.invokedAt(), one.returnedAt(), other.invokedAt(),
+        violations.add(anomaly, HistoryViolation.NO_KEY, what, one.invokedAt(), one.returnedAt(), other.invokedAt(),
                 other.returnedAt());
     }
 }

@@ -1,7 +1,7 @@
 package dev.seedlog.histories.register;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.ValidOrder;
-import dev.seedlog.histories.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ record Counterexample(List<Access> accesses, Access impossible, List<Access> ord
      *
      * @param register its name, or an empty string
      */
-    Violation violation(String register) {
+    HistoryViolation violation(String register) {
         List<Access> evidence = new ArrayList<>(List.of(impossible));
         String what = (register.isEmpty() ? "" : "register " + register + ": ") + impossible.client()
                 + " " + action(impossible) + explain(evidence);
@@ -35,7 +35,7 @@ record Counterexample(List<Access> accesses, Access impossible, List<Access> ord
                 .filter(index -> index <= impossible.returnedAt()).toList();
         List<ValidOrder.Step> steps = order.stream().skip(Math.max(0, order.size() - MAX_STEPS))
                 .map(access -> new ValidOrder.Step(access.invokedAt(), stateAfter(access))).toList();
-        return new Violation(RegisterChecker.NONLINEARIZABLE, Violation.NO_KEY, what, entries,
+        return new HistoryViolation(RegisterChecker.NONLINEARIZABLE, HistoryViolation.NO_KEY, what, entries,
                 new ValidOrder(order.size(), steps, impossible.invokedAt()));
     }
 

@@ -3,11 +3,11 @@ package dev.seedlog.histories.register;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Finding;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public final class RegisterChecker implements OpSink {
      * @param violations the registers that are not linearizable
      * @param undecided the registers whose search ended without a result
      */
-    public record Result(List<Violation> violations, List<String> undecided) {
+    public record Result(List<HistoryViolation> violations, List<String> undecided) {
 
         /** Copies the lists. */
         public Result {

@@ -1,7 +1,7 @@
 package dev.seedlog.histories.share;
 
 import dev.seedlog.histories.partitionlog.KnownRecords;
-import dev.seedlog.histories.share.SharePartition.Delivered;
+import dev.seedlog.histories.share.SharePartitionHistory.Delivered;
 
 /** Compares the delivered records of a share partition with its log. */
 record ContentCheck(Evidence evidence) {

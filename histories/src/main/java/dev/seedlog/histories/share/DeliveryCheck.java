@@ -1,9 +1,9 @@
 package dev.seedlog.histories.share;
 
 import dev.seedlog.histories.ShareValue.AckType;
-import dev.seedlog.histories.share.SharePartition.Acked;
-import dev.seedlog.histories.share.SharePartition.Delivered;
-import dev.seedlog.histories.share.SharePartition.RecordLife;
+import dev.seedlog.histories.share.SharePartitionHistory.Acked;
+import dev.seedlog.histories.share.SharePartitionHistory.Delivered;
+import dev.seedlog.histories.share.SharePartitionHistory.RecordLife;
 import java.util.List;
 import java.util.function.Predicate;
 

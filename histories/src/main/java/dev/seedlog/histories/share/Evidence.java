@@ -3,8 +3,8 @@ package dev.seedlog.histories.share;
 import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.partitionlog.KnownRecords;
-import dev.seedlog.histories.share.SharePartition.Delivered;
-import dev.seedlog.histories.share.SharePartition.RecordLife;
+import dev.seedlog.histories.share.SharePartitionHistory.Delivered;
+import dev.seedlog.histories.share.SharePartitionHistory.RecordLife;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param times the times of some entries, by index
  */
-record Evidence(SharePartition partition, KnownRecords log, Reloads reloads, NavigableMap<Long, Long> times,
+record Evidence(SharePartitionHistory partition, KnownRecords log, Reloads reloads, NavigableMap<Long, Long> times,
         Violations violations) {
 
     ShareValue.Profile profile() {

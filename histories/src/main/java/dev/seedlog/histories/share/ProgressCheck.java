@@ -1,8 +1,8 @@
 package dev.seedlog.histories.share;
 
 import dev.seedlog.histories.Finding;
-import dev.seedlog.histories.share.SharePartition.Reset;
-import dev.seedlog.histories.share.SharePartition.Start;
+import dev.seedlog.histories.share.SharePartitionHistory.Reset;
+import dev.seedlog.histories.share.SharePartitionHistory.Start;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ProgressCheck {
 
     private final Evidence evidence;
-    private final SharePartition partition;
+    private final SharePartitionHistory partition;
     /** The offsets of all known records. */
     private final NavigableSet<Long> offsets;
     /** The known start offsets, by the entry that shows them. */

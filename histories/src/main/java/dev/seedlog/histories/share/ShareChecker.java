@@ -2,13 +2,13 @@ package dev.seedlog.histories.share;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.UnjudgeableHistoryException;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import dev.seedlog.histories.partitionlog.KnownRecords;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class ShareChecker implements OpSink {
     private boolean beyondBudget;
 
     /** The partitions of a group, and the operations that concern all of them. */
-    private record Group(Map<Integer, SharePartition> partitions, List<Call> lostFetches, List<Call> deletions) {
+    private record Group(Map<Integer, SharePartitionHistory> partitions, List<Call> lostFetches, List<Call> deletions) {
     }
 
     @Override
@@ -76,7 +76,8 @@ public final class ShareChecker implements OpSink {
 
     private void nemesis(Op op) {
         if (op.value() instanceof ShareValue.Profile profile) {
-            if (group(profile.group()).partitions.putIfAbsent(profile.key(), new SharePartition(profile)) != null) {
+            if (group(profile.group()).partitions.putIfAbsent(profile.key(),
+                    new SharePartitionHistory(profile)) != null) {
                 throw new UnjudgeableHistoryException(op.index(), "group " + profile.group() + " has used key "
                         + profile.key() + " before this :share-profile, so its settings are ambiguous");
             }
@@ -91,9 +92,9 @@ public final class ShareChecker implements OpSink {
         return groups.computeIfAbsent(name, unseen -> new Group(new TreeMap<>(), new ArrayList<>(), new ArrayList<>()));
     }
 
-    private SharePartition partition(String group, int key) {
+    private SharePartitionHistory partition(String group, int key) {
         return group(group).partitions.computeIfAbsent(key,
-                unseen -> new SharePartition(ShareValue.Profile.defaults(group, key)));
+                unseen -> new SharePartitionHistory(ShareValue.Profile.defaults(group, key)));
     }
 
     /** Adds an operation that did not fail. */
@@ -104,15 +105,17 @@ public final class ShareChecker implements OpSink {
         } else if (value instanceof ShareValue.Acks sent) {
             Call call = call(invoked, op, sent.member());
             sent.acks().forEach(ack -> partition(sent.group(), sent.key()).add(ack.offset()).acks()
-                    .add(new SharePartition.Acked(call, ack.type())));
+                    .add(new SharePartitionHistory.Acked(call, ack.type())));
         } else if (value instanceof ShareValue.Progress progress && op.type() == OpType.OK) {
-            partition(progress.group(), progress.key()).starts.add(new SharePartition.Start(call(invoked, op, ""),
-                    progress.start(), progress.lag(), op.extras().flag(Extras.FINAL)));
+            partition(progress.group(), progress.key()).starts
+                    .add(new SharePartitionHistory.Start(call(invoked, op, ""),
+                            progress.start(), progress.lag(), op.extras().flag(Extras.FINAL)));
         } else if (value instanceof OpValue.Offsets reset) {
             List<Long> offsets = reset.offsets();
             for (int i = 0; i < reset.keys().size(); i++) {
                 partition(reset.group(), reset.keys().get(i).intValue()).resets
-                        .add(new SharePartition.Reset(call(invoked, op, ""), offsets == null ? -1 : offsets.get(i)));
+                        .add(new SharePartitionHistory.Reset(call(invoked, op, ""),
+                                offsets == null ? -1 : offsets.get(i)));
             }
         } else if (value instanceof OpValue.Bounds reloaded) {
             reloads.computeIfAbsent(reloaded.key(), unseen -> new ArrayList<>()).add(call(invoked, op, ""));
@@ -134,11 +137,13 @@ public final class ShareChecker implements OpSink {
 
     private void fetched(ShareValue.Deliveries fetched, Call call, long maxRecords) {
         if (maxRecords >= 0 && fetched.records().size() > maxRecords) {
-            violations.add(ShareAnomaly.TOO_MANY_RECORDS, Violation.NO_KEY, "group " + fetched.group() + ": a fetch of "
-                    + maxRecords + " records acquired " + fetched.records().size(), call.to());
+            violations.add(ShareAnomaly.TOO_MANY_RECORDS, HistoryViolation.NO_KEY,
+                    "group " + fetched.group() + ": a fetch of "
+                            + maxRecords + " records acquired " + fetched.records().size(),
+                    call.to());
         }
         fetched.records().forEach(record -> partition(fetched.group(), record.key()).add(record.offset()).deliveries()
-                .add(new SharePartition.Delivered(call, record.value(), record.count())));
+                .add(new SharePartitionHistory.Delivered(call, record.value(), record.count())));
     }
 
     private Call call(Op invoked, Op op, String member) {
@@ -171,9 +176,10 @@ public final class ShareChecker implements OpSink {
         open.values().forEach(invoked -> complete(invoked, invoked));
         groups.forEach((name, group) -> {
             boolean isDrained = true;
-            for (SharePartition partition : group.partitions.values()) {
+            for (SharePartitionHistory partition : group.partitions.values()) {
                 partition.lostFetches.addAll(group.lostFetches);
-                group.deletions.forEach(deletion -> partition.resets.add(new SharePartition.Reset(deletion, -1)));
+                group.deletions
+                        .forEach(deletion -> partition.resets.add(new SharePartitionHistory.Reset(deletion, -1)));
                 partition.resets.sort(Comparator.comparingLong(reset -> reset.call().to()));
                 isDrained &= check(new Evidence(partition, logs.apply(partition.profile.key()),
                         reloadsOf(partition.profile), times, violations));

@@ -1,6 +1,6 @@
 package dev.seedlog.histories.transaction;
 
-import dev.seedlog.histories.Violation;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,7 +87,7 @@ final class CommitOrder {
         visit.done = true;
         Txn txn = visit.txn;
         if (visit.earliest > txn.committedBy()) {
-            violations.add(TransactionAnomaly.G1C_REALTIME, Violation.NO_KEY, "a transaction had committed when "
+            violations.add(TransactionAnomaly.G1C_REALTIME, HistoryViolation.NO_KEY, "a transaction had committed when "
                     + "another one began, and read from it, directly or through others", txn.invokedAt(),
                     txn.committedBy(), visit.because.invokedAt());
             // Later violations with the same cause are not reported.
@@ -100,7 +100,7 @@ final class CommitOrder {
     }
 
     private void circle(Visit first, Visit last) {
-        violations.add(TransactionAnomaly.G1C, Violation.NO_KEY, last.depth - first.depth + 1
+        violations.add(TransactionAnomaly.G1C, HistoryViolation.NO_KEY, last.depth - first.depth + 1
                 + " transactions read from each other in a circle", first.txn.invokedAt(), first.txn.committedBy(),
                 last.txn.invokedAt(), last.txn.committedBy());
     }

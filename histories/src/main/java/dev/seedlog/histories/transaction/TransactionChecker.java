@@ -2,6 +2,7 @@ package dev.seedlog.histories.transaction;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
@@ -9,7 +10,6 @@ import dev.seedlog.histories.OpSink;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.Polled;
-import dev.seedlog.histories.Violation;
 import dev.seedlog.histories.Violations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionChecker implements OpSink {
 
     private final Violations violations = new Violations();
-    private final Map<Integer, PartitionReads> partitions = new TreeMap<>();
+    private final Map<Integer, TransactionalReads> partitions = new TreeMap<>();
     private final Map<Integer, Map<Long, Txn.Sent>> records = new HashMap<>();
     private final Map<Integer, Txn> open = new HashMap<>();
     private final Map<Integer, Long> openPolls = new HashMap<>();
@@ -91,8 +91,8 @@ public final class TransactionChecker implements OpSink {
         }
     }
 
-    private PartitionReads partition(int key) {
-        return partitions.computeIfAbsent(key, unseen -> new PartitionReads());
+    private TransactionalReads partition(int key) {
+        return partitions.computeIfAbsent(key, unseen -> new TransactionalReads());
     }
 
     private boolean isTransaction(Op op, List<Mop> steps) {
@@ -141,7 +141,7 @@ public final class TransactionChecker implements OpSink {
     }
 
     private void read(Polled polled, @Nullable Txn reader, long index) {
-        PartitionReads partition = partition(polled.key());
+        TransactionalReads partition = partition(polled.key());
         Map<Long, Txn.Sent> written = records.getOrDefault(polled.key(), Map.of());
         for (int i = 0; i < polled.size(); i++) {
             partition.read(polled.offsets()[i], index);
@@ -162,8 +162,11 @@ public final class TransactionChecker implements OpSink {
     private void end(Txn txn, Op op) {
         long askedAt = op.extras().number(Extras.COMMIT_FROM, txn.invokedAt());
         if (txn.committedBy() < askedAt) {
-            violations.add(TransactionAnomaly.UNCOMMITTED_READ, Violation.NO_KEY, "a record of a transaction was read "
-                    + "before its commit was asked for", txn.invokedAt(), txn.committedBy(), op.index());
+            violations
+                    .add(TransactionAnomaly.UNCOMMITTED_READ, HistoryViolation.NO_KEY,
+                            "a record of a transaction was read "
+                                    + "before its commit was asked for",
+                            txn.invokedAt(), txn.committedBy(), op.index());
         } else {
             txn.commitFrom(askedAt);
         }

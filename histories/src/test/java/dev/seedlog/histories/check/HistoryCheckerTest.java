@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.histories.Finding;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
-import dev.seedlog.histories.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +62,8 @@ class HistoryCheckerTest {
         CheckResult result = judge("0 write 1 -> 1", "n info violation {:anomaly :corrupt, :what \"wrong bytes\"}");
         assertEquals(CheckResult.Outcome.INVALID, result.outcome());
         assertEquals(
-                List.of(new Finding("", new Violation("corrupt", Violation.NO_KEY, "wrong bytes", List.of(2L), null), 1,
+                List.of(new Finding("",
+                        new HistoryViolation("corrupt", HistoryViolation.NO_KEY, "wrong bytes", List.of(2L), null), 1,
                         Finding.NO_OFFSET, Finding.NO_OFFSET)),
                 result.findings());
     }

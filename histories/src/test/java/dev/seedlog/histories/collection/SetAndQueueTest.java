@@ -2,8 +2,8 @@ package dev.seedlog.histories.collection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
-import dev.seedlog.histories.Violation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
@@ -25,9 +25,9 @@ class SetAndQueueTest {
         assertEquals(missing, checker.missing());
     }
 
-    private static void compare(String anomalies, List<Violation> found) {
+    private static void compare(String anomalies, List<HistoryViolation> found) {
         assertEquals(anomalies.isEmpty() ? new TreeSet<>() : new TreeSet<>(Arrays.asList(anomalies.split(" "))),
-                new TreeSet<>(found.stream().map(Violation::anomaly).toList()), found.toString());
+                new TreeSet<>(found.stream().map(HistoryViolation::anomaly).toList()), found.toString());
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.seedlog.histories.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
-import dev.seedlog.histories.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class GroupCheckerTest {
     private static final String JOIN_A = joined(0, "a");
     private static final String JOIN_B = joined(1, "b");
 
-    private static List<Violation> violations(String... lines) {
+    private static List<HistoryViolation> violations(String... lines) {
         GroupChecker checker = new GroupChecker();
         Lines.feed(checker, lines);
         return checker.finish();
@@ -29,8 +29,9 @@ class GroupCheckerTest {
     }
 
     private static void shows(String anomaly, String... lines) {
-        List<Violation> found = violations(lines);
-        assertEquals(List.of(anomaly), found.stream().map(Violation::anomaly).distinct().toList(), found.toString());
+        List<HistoryViolation> found = violations(lines);
+        assertEquals(List.of(anomaly), found.stream().map(HistoryViolation::anomaly).distinct().toList(),
+                found.toString());
     }
 
     private static String member(String member, int generation, String more) {
@@ -124,7 +125,7 @@ class GroupCheckerTest {
     }
 
     private static void shows2(String one, String other, String... lines) {
-        assertEquals(List.of(one, other), violations(lines).stream().map(Violation::anomaly).toList());
+        assertEquals(List.of(one, other), violations(lines).stream().map(HistoryViolation::anomaly).toList());
     }
 
     @Test

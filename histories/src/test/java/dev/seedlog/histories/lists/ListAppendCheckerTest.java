@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.UnjudgeableHistoryException;
-import dev.seedlog.histories.Violation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The smallest history of each anomaly, next to a valid one that is nearly the same. Elle gives the same results. */
 class ListAppendCheckerTest {
 
-    private static List<Violation> violations(String... lines) {
+    private static List<HistoryViolation> violations(String... lines) {
         ListAppendChecker checker = new ListAppendChecker();
         Lines.feed(checker, lines);
         return checker.summary().kept();
@@ -30,9 +30,9 @@ class ListAppendCheckerTest {
     }
 
     private static void shows(String anomalies, String... lines) {
-        List<Violation> found = violations(lines);
+        List<HistoryViolation> found = violations(lines);
         assertEquals(new TreeSet<>(Arrays.asList(anomalies.split(" "))),
-                new TreeSet<>(found.stream().map(Violation::anomaly).toList()), found.toString());
+                new TreeSet<>(found.stream().map(HistoryViolation::anomaly).toList()), found.toString());
     }
 
     private static String txn(int process, String asked, String responded) {

@@ -3,9 +3,9 @@ package dev.seedlog.histories.partitionlog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
 import dev.seedlog.histories.UnjudgeableHistoryException;
-import dev.seedlog.histories.Violation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
@@ -25,7 +25,7 @@ class AnomaliesTest {
     private static final String SENT_2 = "0 send [[:send 0 2]] -> [[:send 0 [1 2]]]";
     private static final String BEYOND = "n info beyond-budget nil";
 
-    private static List<Violation> violations(String... lines) {
+    private static List<HistoryViolation> violations(String... lines) {
         PartitionLogChecker checker = new PartitionLogChecker();
         Lines.feed(checker, lines);
         return checker.summary().kept();
@@ -40,8 +40,8 @@ class AnomaliesTest {
     }
 
     private static void showsAll(List<String> anomalies, String... lines) {
-        List<Violation> found = violations(lines);
-        TreeSet<String> names = new TreeSet<>(found.stream().map(Violation::anomaly).toList());
+        List<HistoryViolation> found = violations(lines);
+        TreeSet<String> names = new TreeSet<>(found.stream().map(HistoryViolation::anomaly).toList());
         assertEquals(new TreeSet<>(anomalies), names, found.toString());
     }
 
@@ -452,7 +452,7 @@ class AnomaliesTest {
 
     @Test
     void operationsAreNamedInTheirOrder() {
-        Violation lost = violations(PLAIN, SENT_1, SENT_2, last("[0 1]", 0, 1)).get(0);
+        HistoryViolation lost = violations(PLAIN, SENT_1, SENT_2, last("[0 1]", 0, 1)).get(0);
         assertEquals(List.of(3L, 4L, 6L), lost.operations());
         assertEquals(0, lost.key());
     }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Mop;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
-import dev.seedlog.histories.Violation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Histories of a correct log are valid, and each mutation of them is found. */
 class PartitionLogPropertiesTest {
 
-    private static List<Violation> judge(List<Op> ops) {
+    private static List<HistoryViolation> judge(List<Op> ops) {
         PartitionLogChecker checker = new PartitionLogChecker();
         ops.forEach(checker::accept);
         return checker.summary().kept();

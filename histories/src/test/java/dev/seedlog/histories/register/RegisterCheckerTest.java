@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ValidOrder;
 import dev.seedlog.histories.ValidOrder.Step;
-import dev.seedlog.histories.Violation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,8 +35,8 @@ class RegisterCheckerTest {
         assertEquals(new RegisterChecker.Result(List.of(), List.of()), judge(lines));
     }
 
-    private static Violation wrong(String... lines) {
-        List<Violation> violations = judge(lines).violations();
+    private static HistoryViolation wrong(String... lines) {
+        List<HistoryViolation> violations = judge(lines).violations();
         assertEquals(1, violations.size(), violations.toString());
         assertEquals("nonlinearizable", violations.get(0).anomaly());
         return violations.get(0);
@@ -99,8 +99,9 @@ class RegisterCheckerTest {
     void blamesTheFirstImpossibleOperation() {
         // A second write of 1 makes the checker search.
         for (String last : List.of("0 write 4 -> 4", "0 write 1 -> 1")) {
-            Violation found = wrong("0 write 1 -> 1", "1 invoke write 2", "2 read nil -> 2", "3 invoke cas [2 3]",
-                    "0 read nil -> 1", "1 ok write 2", "3 ok cas [2 3]", "2 read nil -> 3", last);
+            HistoryViolation found =
+                    wrong("0 write 1 -> 1", "1 invoke write 2", "2 read nil -> 2", "3 invoke cas [2 3]",
+                            "0 read nil -> 1", "1 ok write 2", "3 ok cas [2 3]", "2 read nil -> 3", last);
             assertEquals("process 0 read 1 after process 2 had read 2", found.what());
             assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 6L, 7L), found.operations());
             assertEquals(new ValidOrder(3, List.of(new Step(0, "1"), new Step(2, "2"), new Step(3, "2")), 6),

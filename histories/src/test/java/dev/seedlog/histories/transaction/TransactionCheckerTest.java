@@ -2,8 +2,8 @@ package dev.seedlog.histories.transaction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seedlog.histories.HistoryViolation;
 import dev.seedlog.histories.Lines;
-import dev.seedlog.histories.Violation;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class TransactionCheckerTest {
             + ":transactional? true}";
     private static final String OTHER_PROFILE = PROFILE.replace(":key 0", ":key 1").replace("t-0", "t-1");
 
-    private static List<Violation> violations(String... lines) {
+    private static List<HistoryViolation> violations(String... lines) {
         TransactionChecker checker = new TransactionChecker();
         Lines.feed(checker, lines);
         return checker.summary().kept();
@@ -27,8 +27,9 @@ class TransactionCheckerTest {
     }
 
     private static void shows(String anomaly, String... lines) {
-        List<Violation> found = violations(lines);
-        assertEquals(new TreeSet<>(List.of(anomaly)), new TreeSet<>(found.stream().map(Violation::anomaly).toList()),
+        List<HistoryViolation> found = violations(lines);
+        assertEquals(new TreeSet<>(List.of(anomaly)),
+                new TreeSet<>(found.stream().map(HistoryViolation::anomaly).toList()),
                 found.toString());
     }
 
@@ -57,9 +58,9 @@ class TransactionCheckerTest {
         String[] circle = {"0 invoke txn [[:poll] [:send 0 1]]", "1 invoke txn [[:poll] [:send 1 1]]",
             "2 invoke txn [[:poll] [:send 2 1]]", "0 ok txn [[:poll {1 [[0 1]]}] [:send 0 [0 1]]]",
             "1 ok txn [[:poll {2 [[0 1]]}] [:send 1 [0 1]]]", "2 ok txn [[:poll {0 [[0 1]]}] [:send 2 [0 1]]]"};
-        List<Violation> found = violations(circle);
+        List<HistoryViolation> found = violations(circle);
         assertEquals(List.of("3 transactions read from each other in a circle"),
-                found.stream().map(Violation::what).toList());
+                found.stream().map(HistoryViolation::what).toList());
         valid(with("{2 [[0 1]]}", "{}", circle));
     }
 

@@ -16,10 +16,10 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.DiskLock;
 import dev.seedlog.env.OpenMode;
 import dev.seedlog.env.contract.Completions;
+import dev.seedlog.env.contract.ContractNode;
 import dev.seedlog.env.contract.Files;
 import dev.seedlog.env.contract.Peer;
 import dev.seedlog.env.contract.Script;
-import dev.seedlog.env.contract.TestNode;
 import dev.seedlog.env.contract.TestWorld;
 import dev.seedlog.env.contract.WorldTest;
 import dev.seedlog.real.RealTestWorld;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 /** Behaviour that only files of the operating system have. */
 class KernelFilesTest extends WorldTest {
 
-    private TestNode node;
+    private ContractNode node;
     private Script shard;
 
     @Override

@@ -7,7 +7,7 @@ import dev.seedlog.client.fetch.FetcherSettings;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.produce.ProducerSettings;
-import dev.seedlog.client.share.ShareSettings;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.client.txn.ConsumeTransformProduce;
 import dev.seedlog.client.txn.TransactionSettings;
 import dev.seedlog.metadata.MetadataVersion;
@@ -145,8 +145,9 @@ public final class PlanDefaults {
                     FETCHING.committedOnly(), "lists", PAUSE_NANOS);
             case ADMIN -> new AdminPlan(client, PAUSE_NANOS, AdminAction.usual());
             case OPERATOR -> operator(client, plan.topology(), plan.settings().features().version());
-            case WORKER -> new WorkerPlan(client, new ShareSettings("queue-0", 10, false, 500, 1 << 20), topics, 0,
-                    BACKOFF_NANOS, 5, 0);
+            case WORKER ->
+                    new WorkerPlan(client, new ShareConsumerSettings("queue-0", 10, false, 500, 1 << 20), topics, 0,
+                            BACKOFF_NANOS, 5, 0);
             case QUEUE -> new QueuePlan(client, id, Map.of(QueuePlan.OFFSET_RESET, "earliest"), 0);
         };
     }

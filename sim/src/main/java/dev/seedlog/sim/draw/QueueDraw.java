@@ -2,7 +2,7 @@ package dev.seedlog.sim.draw;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.share.ShareSettings;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.sim.workload.plan.ClientPlan;
@@ -81,8 +81,9 @@ final class QueueDraw {
         List<ClientPlan> clients = new ArrayList<>();
         clients.add(new QueuePlan(client(groupId), groupId, configs, pick(0, 0, 4)));
         for (int i = random.nextInt(3); i >= 0; i--) {
-            ShareSettings settings = new ShareSettings(groupId, pick(1, 5, 30, 500), chance(50), pick(500, 900),
-                    pick(600, 10_000, 1 << 20));
+            ShareConsumerSettings settings =
+                    new ShareConsumerSettings(groupId, pick(1, 5, 30, 500), chance(50), pick(500, 900),
+                            pick(600, 10_000, 1 << 20));
             clients.add(new WorkerPlan(client(groupId + "-worker-" + i), settings,
                     i == 0 || chance(70) ? topics : topics.subList(0, 1), Nanos.ofSeconds(pick(0, 8, 25)),
                     Nanos.ofMillis(pick(5, 100, 400)), pick(0, 3, 15), pick(0, 2, 10)));

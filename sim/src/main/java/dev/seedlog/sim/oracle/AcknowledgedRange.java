@@ -1,8 +1,8 @@
 package dev.seedlog.sim.oracle;
 
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.share.AcknowledgeType;
-import dev.seedlog.client.share.ShareRequest;
+import dev.seedlog.client.share.ClientAcknowledgeType;
+import dev.seedlog.client.share.ClientShareRequest;
 import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.message.ShareAcknowledgeRequest;
 import dev.seedlog.wire.message.ShareFetchRequest;
@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Offsets of one partition that a request of a share consumer acknowledges in the same way. */
-public record AcknowledgedRange(Uuid topicId, int partition, ShareRequest.Range range) {
+public record AcknowledgedRange(Uuid topicId, int partition, ClientShareRequest.Range range) {
 
     /** The ranges of a ShareFetch or ShareAcknowledge request; none for another message. */
     public static List<AcknowledgedRange> allIn(WireMessage request) {
@@ -30,8 +30,8 @@ public record AcknowledgedRange(Uuid topicId, int partition, ShareRequest.Range 
     }
 
     /** A batch has one type for all of its offsets, or one for each. */
-    private static Stream<ShareRequest.Range> ranges(long first, long last, List<Byte> types) {
-        return IntStream.range(0, types.size()).mapToObj(i -> new ShareRequest.Range(first + i,
-                types.size() == 1 ? last : first + i, AcknowledgeType.values()[types.get(i)]));
+    private static Stream<ClientShareRequest.Range> ranges(long first, long last, List<Byte> types) {
+        return IntStream.range(0, types.size()).mapToObj(i -> new ClientShareRequest.Range(first + i,
+                types.size() == 1 ? last : first + i, ClientAcknowledgeType.values()[types.get(i)]));
     }
 }

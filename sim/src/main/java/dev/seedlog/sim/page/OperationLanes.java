@@ -8,8 +8,8 @@ import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ShareValue;
 import dev.seedlog.histories.edn.HistoryWriter;
-import dev.seedlog.sim.report.Calls;
 import dev.seedlog.sim.report.HistoryNames;
+import dev.seedlog.sim.report.OperationText;
 import dev.seedlog.sim.report.RecordedTimeline;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,7 +32,7 @@ public final class OperationLanes implements OpSink {
     private final Set<String> evidence = new HashSet<>();
     private final Set<Long> orderedInvocations = new HashSet<>();
     private final HistoryNames names = new HistoryNames();
-    private final Calls calls = new Calls(names);
+    private final OperationText calls = new OperationText(names);
     private final Map<Integer, Mark> openOperations = new HashMap<>();
     private final Map<String, Deque<Mark>> openFaults = new HashMap<>();
 

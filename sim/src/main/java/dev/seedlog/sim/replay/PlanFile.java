@@ -62,7 +62,7 @@ public record PlanFile(int version, @Nullable String violation, @Nullable String
      * @throws BadPlanException as {@link #read} does
      */
     public static PlanFile parse(String text) {
-        return new PlanReader(EdnParser.parse(text)).read();
+        return new PlanReader(EdnNodeParser.parse(text)).read();
     }
 
     /** The plan. */

@@ -81,7 +81,7 @@ public record Violation(String kind, Scope scope, String what, long fromNanos, l
                 operations.stream().mapToLong(Op::timeNanos).max().orElse(0),
                 operations.stream().map(op -> HistoryWriter.text(op).strip()).toList(),
                 operations.stream().filter(op -> !op.isNemesis()).limit(MAX_OPERATIONS)
-                        .map(new Calls(names, finding)::event).toList(),
+                        .map(new OperationText(names, finding)::event).toList(),
                 finding.earliest().order());
     }
 

@@ -65,7 +65,7 @@ public final class SeedRun {
         cluster.world().trace().setSink(options.trace());
         Recorder recorder = cluster.oracle().recorder();
         Totals totals = new Totals();
-        cluster.servers().metadata().whenNewer(new PartitionCounts(totals)::look);
+        cluster.servers().metadata().whenNewer(new PartitionChangeCounts(totals)::look);
         cluster.servers().metadata().whenNewer(new BalancerCounts(totals)::look);
         cluster.servers().metadata().whenNewer(new TopicDefaults(plan, recorder)::look);
         Workload workload = workloadOf(plan, cluster.servers(), recorder);

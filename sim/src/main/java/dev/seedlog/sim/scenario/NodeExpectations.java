@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Expectations about a node and its logs. Each runs the world until it holds. */
 public final class NodeExpectations {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final SimulatedNode node;
 
-    NodeExpectations(Story story, SimulatedNode node) {
+    NodeExpectations(ScenarioContext story, SimulatedNode node) {
         this.story = story;
         this.node = node;
     }
@@ -54,7 +54,7 @@ public final class NodeExpectations {
      * to be written.
      */
     public NodeExpectations inSync(String name) {
-        TopicPartition partition = Story.partition(name);
+        TopicPartition partition = ScenarioContext.partition(name);
         story.cluster().awaitUntil(node + " is in the ISR of " + partition,
                 () -> story.requireImage(partition).isr().containsInt(node.id()), () -> story.text(partition));
         long known = story.recorder().counts()

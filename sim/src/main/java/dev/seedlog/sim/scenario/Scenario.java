@@ -38,9 +38,9 @@ import java.util.stream.Stream;
 public final class Scenario implements AutoCloseable {
 
     private static final int DEFAULT_REPLICAS = 3;
-    private static final long SETTLE_NANOS = 2 * Story.SECOND;
+    private static final long SETTLE_NANOS = 2 * ScenarioContext.SECOND;
 
-    private final Story story;
+    private final ScenarioContext story;
     private final ScenarioClients clients;
 
     private final ScenarioAdmin admin;
@@ -49,7 +49,7 @@ public final class Scenario implements AutoCloseable {
     private final ScenarioBalancer balancer;
 
     private Scenario(SimulatedCluster cluster) {
-        this.story = new Story(cluster);
+        this.story = new ScenarioContext(cluster);
 
         this.clients = new ScenarioClients(story);
         this.admin = new ScenarioAdmin(story, null);
@@ -204,7 +204,7 @@ public final class Scenario implements AutoCloseable {
     }
 
     private SimulatedNode expectLeader(String name, String what, Predicate<PartitionImage> condition) {
-        TopicPartition partition = Story.partition(name);
+        TopicPartition partition = ScenarioContext.partition(name);
         cluster().awaitUntil(partition + " " + what, () -> story.image(partition) != null
                 && condition.test(story.image(partition)), () -> story.text(partition));
         return node(story.requireImage(partition).leader());
@@ -212,7 +212,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Expects that a partition has no leader for this time. */
     public Scenario expectLeaderless(String name, long forMs) {
-        TopicPartition partition = Story.partition(name);
+        TopicPartition partition = ScenarioContext.partition(name);
         cluster().awaitUntil(partition + " has no leader", () -> !story.requireImage(partition).hasLeader(),
                 () -> story.text(partition));
         cluster().assertHolds(Duration.ofMillis(forMs), partition + " has no leader",
@@ -225,7 +225,7 @@ public final class Scenario implements AutoCloseable {
     public List<SimulatedNode> followersOf(String name) {
         SimulatedNode leader = leaderOf(name);
         List<SimulatedNode> followers = new ArrayList<>();
-        for (int id : story.requireImage(Story.partition(name)).replicas()) {
+        for (int id : story.requireImage(ScenarioContext.partition(name)).replicas()) {
             if (id != leader.id()) {
                 followers.add(node(id));
             }
@@ -235,7 +235,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Expects that the ISR becomes exactly these nodes. */
     public Scenario expectIsr(String name, SimulatedNode... nodes) {
-        TopicPartition partition = Story.partition(name);
+        TopicPartition partition = ScenarioContext.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         cluster().awaitUntil("the ISR of " + partition + " is " + wanted,
                 () -> sorted(story.requireImage(partition).isr()).equals(wanted), () -> story.text(partition));
@@ -244,7 +244,7 @@ public final class Scenario implements AutoCloseable {
 
     /** Expects that the eligible leader replicas (KIP-966) become exactly these nodes. */
     public Scenario expectEligible(String name, SimulatedNode... nodes) {
-        TopicPartition partition = Story.partition(name);
+        TopicPartition partition = ScenarioContext.partition(name);
         List<Integer> wanted = Stream.of(nodes).map(SimulatedNode::id).sorted().toList();
         cluster().awaitUntil("the ELR of " + partition + " is " + wanted,
                 () -> sorted(story.requireImage(partition).elr()).equals(wanted), () -> story.text(partition));

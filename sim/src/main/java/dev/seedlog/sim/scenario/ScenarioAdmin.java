@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** Sends admin requests and waits for the results. */
 final class ScenarioAdmin {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final @Nullable SimulatedNode pinnedTo;
     private @Nullable CommandedAdmin admin;
 
     /** Creates a client that only connects to {@code pinnedTo}, unless that is null. */
-    ScenarioAdmin(Story story, @Nullable SimulatedNode pinnedTo) {
+    ScenarioAdmin(ScenarioContext story, @Nullable SimulatedNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }
@@ -61,7 +61,7 @@ final class ScenarioAdmin {
 
     <T> Outcome<T> call(AdminCall<T> call) {
         if (admin == null) {
-            admin = new CommandedAdmin(story.workload(), Story.calm());
+            admin = new CommandedAdmin(story.workload(), ScenarioContext.calm());
             var client = story.client("admin", admin);
             if (pinnedTo != null) {
                 story.pin(client, pinnedTo);

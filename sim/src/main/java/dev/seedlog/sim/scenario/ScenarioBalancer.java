@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 
 /** Sends requests to the balancer, and watches its status. */
 public final class ScenarioBalancer {
-    private final Story story;
+    private final ScenarioContext story;
     private final ScenarioAdmin admin;
 
-    ScenarioBalancer(Story story, ScenarioAdmin admin) {
+    ScenarioBalancer(ScenarioContext story, ScenarioAdmin admin) {
         this.story = story;
         this.admin = admin;
     }

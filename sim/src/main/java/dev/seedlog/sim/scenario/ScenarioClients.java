@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** The producers of a scenario. The check at its end waits until they have all results. */
 final class ScenarioClients implements Clients {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final List<ScenarioProducer> producers = new ArrayList<>();
 
-    ScenarioClients(Story story) {
+    ScenarioClients(ScenarioContext story) {
         this.story = story;
     }
 
@@ -43,7 +43,7 @@ final class ScenarioClients implements Clients {
 
     @Override
     public AuditorProgram auditor(boolean last) {
-        return new AuditorProgram(story.workload(), Story.calm(), last);
+        return new AuditorProgram(story.workload(), ScenarioContext.calm(), last);
     }
 
     @Override

@@ -14,30 +14,33 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioCommit {
 
     /** The timeout is longer than a coordinator's. The version is one with topic names. */
-    private static final ClientSettings PATIENT = new ClientSettings("committer", 100 * Story.SECOND, 50 * Story.MILLI,
-            Story.SECOND, Map.of());
+    private static final ClientSettings PATIENT =
+            new ClientSettings("committer", 100 * ScenarioContext.SECOND, 50 * ScenarioContext.MILLI,
+                    ScenarioContext.SECOND, Map.of());
 
-    private final Story story;
+    private final ScenarioContext story;
     private String outcome = "no response";
 
-    ScenarioCommit(Story story, @Nullable SimulatedNode pinnedTo, String group, String partition, long offset) {
+    ScenarioCommit(ScenarioContext story, @Nullable SimulatedNode pinnedTo, String group, String partition,
+            long offset) {
         this.story = story;
         CommandedAdmin admin = new CommandedAdmin(story.workload(), PATIENT);
         var client = story.client("committer", admin);
         if (pinnedTo != null) {
             story.pin(client, pinnedTo);
         }
-        admin.call(GroupCalls.commitOffset(group, Story.partition(partition), offset), new AdminListener<Void>() {
-            @Override
-            public void onDone(@Nullable Void nothing) {
-                outcome = "acknowledged";
-            }
+        admin.call(GroupCalls.commitOffset(group, ScenarioContext.partition(partition), offset),
+                new AdminListener<Void>() {
+                    @Override
+                    public void onDone(@Nullable Void nothing) {
+                        outcome = "acknowledged";
+                    }
 
-            @Override
-            public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
-                outcome = error.name();
-            }
-        });
+                    @Override
+                    public void onFailed(ErrorCode error, @Nullable String message, boolean certain) {
+                        outcome = error.name();
+                    }
+                });
         story.cluster().note("offset " + offset + " of " + partition + " is committed for " + group);
     }
 

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** A consumer that reads all topics from start to end. */
 public final class ScenarioConsumer {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final @Nullable SimulatedNode pinnedTo;
 
-    ScenarioConsumer(Story story, @Nullable SimulatedNode pinnedTo) {
+    ScenarioConsumer(ScenarioContext story, @Nullable SimulatedNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }
@@ -35,7 +35,7 @@ public final class ScenarioConsumer {
 
     private AuditorProgram reader() {
         return new AuditorProgram(pinnedTo == null ? story.workload()
-                : story.workload(List.of(pinnedTo.address()), story.topics()), Story.calm(), false);
+                : story.workload(List.of(pinnedTo.address()), story.topics()), ScenarioContext.calm(), false);
     }
 
     private String begin(AuditorProgram reader) {

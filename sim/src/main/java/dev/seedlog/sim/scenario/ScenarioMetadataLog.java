@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** A node's copy of the metadata log, with its faults and the operator's tools. */
 public final class ScenarioMetadataLog {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final SimulatedNode node;
     private final MetadataFiles files;
 
-    ScenarioMetadataLog(Story story, SimulatedNode node) {
+    ScenarioMetadataLog(ScenarioContext story, SimulatedNode node) {
         this.story = story;
         this.node = node;
         this.files = new MetadataFiles(node.machine().disk(), node.logDirs().get(0));

@@ -10,14 +10,14 @@ import dev.seedlog.wire.ErrorCode;
 /** An OffsetFetch request for one partition, without retries. */
 public final class ScenarioOffsetFetch {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final String what;
     private final ScenarioAdmin.Outcome<Long> outcome;
 
-    ScenarioOffsetFetch(Story story, SimulatedNode pinnedTo, String group, String name) {
+    ScenarioOffsetFetch(ScenarioContext story, SimulatedNode pinnedTo, String group, String name) {
         this.story = story;
         this.what = "the committed offset of " + name + " for " + group;
-        TopicPartition partition = Story.partition(name);
+        TopicPartition partition = ScenarioContext.partition(name);
         this.outcome = new ScenarioAdmin(story, pinnedTo).call(GroupCalls.committedOffset(group, partition,
                 requireNonNull(story.image().topics().topic(partition.topic())).id()));
     }

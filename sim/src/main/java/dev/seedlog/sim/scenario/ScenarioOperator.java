@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** Reassigns partitions, throttles replication, and changes topics and settings. */
 public final class ScenarioOperator {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final ScenarioAdmin admin;
 
-    ScenarioOperator(Story story, ScenarioAdmin admin) {
+    ScenarioOperator(ScenarioContext story, ScenarioAdmin admin) {
         this.story = story;
         this.admin = admin;
     }
@@ -33,7 +33,8 @@ public final class ScenarioOperator {
     /** Starts to reassign a partition, such as {@code orders-0}, to these nodes. */
     public ScenarioOperator move(String partition, SimulatedNode... nodes) {
         List<Integer> ids = Stream.of(nodes).map(SimulatedNode::id).toList();
-        admin.have(partition + " is to be on " + ids, PlacementCalls.reassign(Story.partition(partition), ids));
+        admin.have(partition + " is to be on " + ids,
+                PlacementCalls.reassign(ScenarioContext.partition(partition), ids));
         return this;
     }
 
@@ -45,16 +46,18 @@ public final class ScenarioOperator {
 
     /** Requests an unclean leader election, which gives up the replicas that do not run. */
     public ScenarioOperator electUncleanly(String partition) {
-        admin.have(partition + " has an unclean election", PlacementCalls.electUnclean(Story.partition(partition)));
+        admin.have(partition + " has an unclean election",
+                PlacementCalls.electUnclean(ScenarioContext.partition(partition)));
         return this;
     }
 
     /** Deletes the records of a partition before an offset. */
     public ScenarioOperator deleteBefore(String partition, long offset) {
         Recorder recorder = story.recorder();
-        int key = requireNonNull(recorder.presentKey(Story.partition(partition)));
+        int key = requireNonNull(recorder.presentKey(ScenarioContext.partition(partition)));
         Invocation open = recorder.deletesRecords(key, offset);
-        admin.have(partition + " begins at " + offset, RecordCalls.deleteBefore(Story.partition(partition), offset));
+        admin.have(partition + " begins at " + offset,
+                RecordCalls.deleteBefore(ScenarioContext.partition(partition), offset));
         open.ok(new OpValue.Bounds(key, offset, -1));
         return this;
     }
@@ -62,7 +65,7 @@ public final class ScenarioOperator {
     /** Commits an offset for a group without members. */
     public ScenarioOperator commit(String group, String partition, long offset) {
         admin.have(group + " has the offset " + offset,
-                GroupCalls.commitOffset(group, Story.partition(partition), offset));
+                GroupCalls.commitOffset(group, ScenarioContext.partition(partition), offset));
         return this;
     }
 

@@ -20,23 +20,23 @@ public final class ScenarioProducer {
 
     private static final short ALL = -1;
     private static final int TIMEOUT_MS = 3_000;
-    private static final long BACKOFF_NANOS = 100 * Story.MILLI;
+    private static final long BACKOFF_NANOS = 100 * ScenarioContext.MILLI;
     private static final int MAX_IN_FLIGHT = 5;
     /** Longer than a pinned producer's delivery timeout, so that it sends each record once. */
     private static final int PINNED_TIMEOUT_MS = 30_000;
-    private static final long PINNED_PATIENCE_NANOS = 10 * Story.SECOND;
+    private static final long PINNED_PATIENCE_NANOS = 10 * ScenarioContext.SECOND;
     private static final int PINNED_IN_FLIGHT = 1_000;
     /** The time for which nothing must happen. */
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
-    private final Story story;
+    private final ScenarioContext story;
     private final @Nullable SimulatedNode pinnedTo;
     private short acks = ALL;
     private @Nullable TopicPartition partition;
     private @Nullable CommandedProducer program;
     private String name = "a producer";
 
-    ScenarioProducer(Story story, @Nullable SimulatedNode pinnedTo) {
+    ScenarioProducer(ScenarioContext story, @Nullable SimulatedNode pinnedTo) {
         this.story = story;
         this.pinnedTo = pinnedTo;
     }
@@ -55,7 +55,7 @@ public final class ScenarioProducer {
 
     /** Sends to this partition, such as {@code orders-0}, from now on. */
     public ScenarioProducer to(String name) {
-        partition = Story.partition(name);
+        partition = ScenarioContext.partition(name);
         return this;
     }
 
@@ -68,7 +68,7 @@ public final class ScenarioProducer {
 
     /** Sends a record repeatedly, until {@link #rest} or the end of the scenario. */
     public ScenarioProducer sendEvery(long intervalMs) {
-        program().sendEvery(partition(), intervalMs * Story.MILLI);
+        program().sendEvery(partition(), intervalMs * ScenarioContext.MILLI);
         story.cluster().note(name + " sends a record every " + intervalMs + " ms to " + partition());
         return this;
     }
@@ -150,11 +150,11 @@ public final class ScenarioProducer {
     private void begin() {
         boolean pinned = pinnedTo != null;
         ProducerSettings settings = pinned
-                ? new ProducerSettings(acks, false, PINNED_IN_FLIGHT, PINNED_TIMEOUT_MS, Story.SECOND,
+                ? new ProducerSettings(acks, false, PINNED_IN_FLIGHT, PINNED_TIMEOUT_MS, ScenarioContext.SECOND,
                         PINNED_PATIENCE_NANOS)
                 : new ProducerSettings(acks, acks == ALL, acks == ALL ? MAX_IN_FLIGHT : 1, TIMEOUT_MS, BACKOFF_NANOS);
-        ClientSettings client = pinned ? new ClientSettings("pinned", 2 * PINNED_TIMEOUT_MS * Story.MILLI,
-                50 * Story.MILLI, Story.SECOND, Map.of()) : Story.calm();
+        ClientSettings client = pinned ? new ClientSettings("pinned", 2 * PINNED_TIMEOUT_MS * ScenarioContext.MILLI,
+                50 * ScenarioContext.MILLI, ScenarioContext.SECOND, Map.of()) : ScenarioContext.calm();
         program = new CommandedProducer(
                 pinned ? story.workload(List.of(requireNonNull(pinnedTo).address()), story.topics())
                         : story.workload(),

@@ -21,10 +21,10 @@ public final class ScenarioVoters {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int MAX_TRIES = 50;
 
-    private final Story story;
+    private final ScenarioContext story;
     private final ScenarioAdmin admin;
 
-    ScenarioVoters(Story story, ScenarioAdmin admin) {
+    ScenarioVoters(ScenarioContext story, ScenarioAdmin admin) {
         this.story = story;
         this.admin = admin;
     }

@@ -14,15 +14,15 @@ import java.util.List;
 /** A CreateTopics request with retries. */
 public final class TopicCreation {
 
-    private final Story story;
+    private final ScenarioContext story;
     private final TopicPlan plan;
     private final Workload workload;
 
-    TopicCreation(Story story, TopicPlan plan) {
+    TopicCreation(ScenarioContext story, TopicPlan plan) {
         this.story = story;
         this.plan = plan;
         this.workload = story.workload(story.cluster().brokerAddresses(), List.of(plan));
-        story.client("setup", new SetupProgram(workload, Story.calm()));
+        story.client("setup", new SetupProgram(workload, ScenarioContext.calm()));
         story.cluster().note("topic " + plan.name() + " is asked for");
     }
 

@@ -12,13 +12,13 @@ import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.client.admin.TopicCalls;
 import dev.seedlog.client.fetch.FetchListener;
 import dev.seedlog.client.fetch.FetcherSettings;
+import dev.seedlog.client.group.ClientMemberState;
 import dev.seedlog.client.group.CommitListener;
 import dev.seedlog.client.group.GroupConsumer;
 import dev.seedlog.client.group.GroupGeneration;
 import dev.seedlog.client.group.GroupListener;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
-import dev.seedlog.client.group.MemberState;
 import dev.seedlog.client.produce.Producer;
 import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.client.produce.ProducerListener;
@@ -123,7 +123,7 @@ class GroupConsumerTest {
             TreeSet<TopicPartition> taken = new TreeSet<>();
             boolean stable = true;
             for (Member member : members) {
-                stable &= member.consumer != null && member.consumer.state() == MemberState.STABLE;
+                stable &= member.consumer != null && member.consumer.state() == ClientMemberState.STABLE;
                 if (stable) {
                     taken.addAll(member.consumer.owned());
                     stable = member.consumer.owned().size() == PARTITIONS / members.length;
@@ -166,7 +166,7 @@ class GroupConsumerTest {
         first.consumer.commit();
         cluster.stepUntil(() -> first.commits == 1);
         first.consumer.close();
-        cluster.stepUntil(() -> first.consumer.state() == MemberState.STOPPED);
+        cluster.stepUntil(() -> first.consumer.state() == ClientMemberState.STOPPED);
         send(2);
         Member second = join(protocol);
         cluster.stepUntil(() -> second.records == 2 * PARTITIONS);
@@ -307,7 +307,7 @@ class GroupConsumerTest {
         GroupGeneration generation = other.consumer.generation();
         Member successor = joinCommitting("one");
         cluster.runFor(Duration.ofSeconds(2));
-        assertEquals(MemberState.JOINING, successor.consumer.state(), "the instance id is not released");
+        assertEquals(ClientMemberState.JOINING, successor.consumer.state(), "the instance id is not released");
         first.consumer.close();
         awaitShared(successor, other);
         assertEquals(owned, successor.consumer.owned());

@@ -73,7 +73,7 @@ enum CheckBug {
     STRANGERS_COMMIT("nonmonotonic-commit", "client-pause", SingleFaultBug.STRANGERS_COMMIT.bug()),
     /** One of two members gets partitions that the other one has, too. */
     ONE_OF_TWO_GETS_ALL("group-overlap", VerdictOfSeed.NONE,
-            Bug.in("client.group.RangeAssignor", "assign/2", PlantedClientBugs.LastOfTwoGetsAll.class)),
+            Bug.in("client.group.ClientRangeAssignor", "assign/2", PlantedClientBugs.LastOfTwoGetsAll.class)),
     /** Some acknowledged offset commits are lost. */
     SOME_COMMITS_FORGOTTEN("lost-commit", VerdictOfSeed.NONE,
             Bug.in("group.offsets.OffsetStore", "apply/2", PlantedBugs.SomeCommitsForgotten.class)),

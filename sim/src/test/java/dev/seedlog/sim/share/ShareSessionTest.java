@@ -164,7 +164,7 @@ class ShareSessionTest {
         String histogram = (String) ManagementFactory.getPlatformMBeanServer().invoke(
                 new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram", new Object[] {null},
                 new String[] {String[].class.getName()});
-        return histogram.lines().filter(line -> line.endsWith(" dev.seedlog.share.OffsetRange"))
+        return histogram.lines().filter(line -> line.endsWith(" dev.seedlog.share.InFlightRange"))
                 .mapToLong(line -> Long.parseLong(line.strip().split(" +")[1])).sum();
     }
 

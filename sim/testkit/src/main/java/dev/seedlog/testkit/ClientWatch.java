@@ -4,7 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.HostPort;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.share.AcknowledgeType;
+import dev.seedlog.client.share.ClientAcknowledgeType;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.sim.oracle.AcknowledgedRange;
@@ -204,7 +204,7 @@ final class ClientWatch implements ProcessObserver {
     }
 
     private void onAcknowledging(AcknowledgedRange sent) {
-        if (sent.range().type() != AcknowledgeType.GAP) {
+        if (sent.range().type() != ClientAcknowledgeType.GAP) {
             RecordRange records = new RecordRange(new TopicPartition(topicName("", sent.topicId()), sent.partition()),
                     sent.range().firstOffset(), sent.range().lastOffset());
             process.note(Kind.STEP, "asks to " + sent.range().type().name().toLowerCase(Locale.ROOT) + " " + records,

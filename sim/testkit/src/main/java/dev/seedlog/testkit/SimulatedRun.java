@@ -58,7 +58,7 @@ final class SimulatedRun implements DriverAccess {
     private final Traffic traffic = new Traffic();
     private final DatabaseServer databases = new DatabaseServer(this);
     private final StaticsWatch statics = new StaticsWatch();
-    private final Stalls stalls;
+    private final StalledGroups stalls;
     private final RandomFaults faults;
     private final Simulation simulation;
     private final Map<String, Supervisor> processes = new LinkedHashMap<>();
@@ -79,7 +79,7 @@ final class SimulatedRun implements DriverAccess {
         cluster = builder.build();
         journal = new Journal(cluster::nowNanos, new CommittedRecords(cluster::metadata, cluster::nowNanos),
                 cluster.timeline().memberNames(), recording);
-        stalls = new Stalls(cluster::nowNanos);
+        stalls = new StalledGroups(cluster::nowNanos);
         faults = new RandomFaults(this, plan);
         simulation = new Simulation(this, plan.seed());
     }
@@ -309,7 +309,7 @@ final class SimulatedRun implements DriverAccess {
         return statics;
     }
 
-    Stalls stalls() {
+    StalledGroups stalls() {
         return stalls;
     }
 

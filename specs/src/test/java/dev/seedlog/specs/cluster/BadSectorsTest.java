@@ -35,7 +35,7 @@ class BadSectorsTest {
     @AutoClose
     private final SimulatedCluster cluster = ClusterDriver.simulated(1).roles("broker", "broker", "controller").build();
     private final SimulatedNode broker = cluster.node(1);
-    private final StoredPartition replica = new StoredPartition(broker.disk(), "/data/orders-0");
+    private final ReplicaFiles replica = new ReplicaFiles(broker.disk(), "/data/orders-0");
     private TopicClient topic;
 
     private void start() {

@@ -30,7 +30,7 @@ class BrokersWithoutControllerTest {
             for (HostPort at : List.of(cluster.node(4).address(), cluster.activeController().controllerAddress())) {
                 for (int version = 0; version <= 2; version++) {
                     long beganNanos = cluster.nowNanos();
-                    DescribeQuorumResponse response = Voters.describe(cluster, at, version);
+                    DescribeQuorumResponse response = VoterAdmin.describe(cluster, at, version);
                     assertTrue(cluster.nowNanos() - beganNanos < SECOND, "version " + version + " at " + at);
                     DescribeQuorumResponse.PartitionData quorum = response.topics().get(0).partitions().get(0);
                     assertEquals(0, quorum.errorCode());

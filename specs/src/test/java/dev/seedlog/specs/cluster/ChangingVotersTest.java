@@ -23,7 +23,7 @@ class ChangingVotersTest {
     private final SimulatedCluster cluster =
             ClusterDriver.simulated(1).controllers(3).brokers(1).dynamicVoters().build();
 
-    private final Voters voters = new Voters(cluster);
+    private final VoterAdmin voters = new VoterAdmin(cluster);
     private final HostPort broker = cluster.node(4).address();
 
     private void start() {
@@ -136,7 +136,7 @@ class ChangingVotersTest {
     void rejectsChangesOfStaticVoters() {
         try (SimulatedCluster fixed = ClusterDriver.simulated(2).controllers(3).brokers(1)
                 .start()) {
-            Voters ofFixed = new Voters(fixed);
+            VoterAdmin ofFixed = new VoterAdmin(fixed);
             HostPort asked = fixed.node(4).address();
             assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), ofFixed.remove(asked, 1, ofFixed.directory(asked, 1)));
         }

@@ -103,12 +103,12 @@ class DamagedCompactedLogsTest {
         cluster.runFor(Duration.ofSeconds(6));
     }
 
-    private StoredPartition replica(int broker) {
+    private ReplicaFiles replica(int broker) {
         return replica(broker, "prices");
     }
 
-    private StoredPartition replica(int broker, String name) {
-        return new StoredPartition(cluster.node(broker).disk(), "/data/" + name + "-0");
+    private ReplicaFiles replica(int broker, String name) {
+        return new ReplicaFiles(cluster.node(broker).disk(), "/data/" + name + "-0");
     }
 
     private void awaitWhole(String name) {
@@ -363,7 +363,7 @@ class DamagedCompactedLogsTest {
         start(cleanupPolicy, ALL);
         damageAllReplicasAt(offset);
         SimulatedNode broker = cluster.node(leader() % 3 + 1).stop();
-        StoredPartition replica = replica(broker.id());
+        ReplicaFiles replica = replica(broker.id());
         int batchBytes = replica.batchBytes(offset);
 
         giveUp(broker, true);

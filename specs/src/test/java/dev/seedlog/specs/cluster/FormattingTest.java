@@ -32,7 +32,7 @@ class FormattingTest {
             cluster.awaitServing();
 
             SimulatedNode broker = cluster.node(5);
-            assertEquals(List.of(1, 2, 3), new Voters(cluster).ids(broker.address()));
+            assertEquals(List.of(1, 2, 3), new VoterAdmin(cluster).ids(broker.address()));
             cluster.activeController().powerCut();
             createTopicThrough(broker, "orders");
         }

@@ -55,8 +55,8 @@ class MixedClusterTest {
         return cluster.metadata().topics().partition(topic.id(), 0);
     }
 
-    private StoredPartition replica(int broker) {
-        return new StoredPartition(cluster.node(broker).disk(), LOG);
+    private ReplicaFiles replica(int broker) {
+        return new ReplicaFiles(cluster.node(broker).disk(), LOG);
     }
 
     private void assertBothHaveAllRecords() {
@@ -134,7 +134,7 @@ class MixedClusterTest {
         topic.produceAll(1, 10);
         cluster.runFor(Duration.ofSeconds(2));
         cluster.node(2).isolateFrom(cluster.node(1));
-        new StoredPartition(cluster.node(2).disk(), "/data/wide-0").flip(3, IN_RECORD);
+        new ReplicaFiles(cluster.node(2).disk(), "/data/wide-0").flip(3, IN_RECORD);
         cluster.awaitUntil("it finds the damage",
                 () -> cluster.node(2).metric("kafka.server:type=ReplicaManager,name=DamagedReplicaCount") == 1);
         cluster.node(1).stop();

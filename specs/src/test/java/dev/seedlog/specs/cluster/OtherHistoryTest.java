@@ -129,7 +129,7 @@ class OtherHistoryTest {
     @Test
     void aHealthyQuorumIgnoresAControllerThatFoundsTheClusterAgain() {
         cluster = ClusterDriver.simulated(9).controllers(3).brokers(1).dynamicVoters().start();
-        Voters voters = new Voters(cluster);
+        VoterAdmin voters = new VoterAdmin(cluster);
         HostPort leader = cluster.node(1).controllerAddress();
         for (int id : List.of(2, 3)) {
             assertEquals(0, voters.add(leader, cluster.node(id), voters.directory(leader, id)));

@@ -76,7 +76,7 @@ class QuorumUnderFaultsTest {
         @AutoClose
         private final SimulatedCluster cluster;
         private final RandomSource random;
-        private final Voters voters;
+        private final VoterAdmin voters;
         private final TreeMap<Integer, Uuid> directories = new TreeMap<>();
         /** The connections on which topics were requested, by topic. */
         private final TreeMap<String, WireClient> creations = new TreeMap<>();
@@ -85,7 +85,7 @@ class QuorumUnderFaultsTest {
 
         private Run(SimulatedCluster cluster, boolean changing) {
             this.cluster = cluster;
-            this.voters = changing ? new Voters(cluster) : null;
+            this.voters = changing ? new VoterAdmin(cluster) : null;
             this.random = cluster.world().random("faults");
             if (random.nextInt(2) == 0) {
                 cluster.config("metadata.log.max.record.bytes.between.snapshots", "2000")
@@ -116,9 +116,9 @@ class QuorumUnderFaultsTest {
             createTheLast();
             awaitKnownToAllBrokers(cluster, "the-last");
             changes += (int) additions.stream()
-                    .filter(client -> client.hasResponse() && Voters.receiveAddition(client) == 0).count();
+                    .filter(client -> client.hasResponse() && VoterAdmin.receiveAddition(client) == 0).count();
             changes += (int) removals.stream()
-                    .filter(client -> client.hasResponse() && Voters.receiveRemoval(client) == 0).count();
+                    .filter(client -> client.hasResponse() && VoterAdmin.receiveRemoval(client) == 0).count();
             return acknowledged.size();
         }
 

@@ -82,7 +82,7 @@ class SeveralNodesTest {
     @Test
     void aBrokerForwardsDescribeQuorum() {
         try (SimulatedCluster cluster = threeControllersTwoBrokers(4).start()) {
-            DescribeQuorumResponse.PartitionData quorum = Voters.describe(cluster, cluster.node(4).address());
+            DescribeQuorumResponse.PartitionData quorum = VoterAdmin.describe(cluster, cluster.node(4).address());
             assertEquals(0, quorum.errorCode());
             assertEquals(cluster.activeController().id(), quorum.leaderId());
             assertEquals(3, quorum.currentVoters().size());
@@ -151,7 +151,7 @@ class SeveralNodesTest {
         try (SimulatedCluster cluster = ClusterDriver.simulated(10).controllers(2).brokers(1)
                 .dynamicVoters().start()) {
             createTopicThrough(cluster.node(3), "orders");
-            DescribeQuorumResponse.PartitionData quorum = Voters.describe(cluster, cluster.node(3).address());
+            DescribeQuorumResponse.PartitionData quorum = VoterAdmin.describe(cluster, cluster.node(3).address());
             assertEquals(List.of(1), quorum.currentVoters().stream().map(DescribeQuorumResponse.ReplicaState::replicaId)
                     .toList());
             assertEquals(List.of(2, 3), quorum.observers().stream().map(DescribeQuorumResponse.ReplicaState::replicaId)

@@ -71,7 +71,7 @@ class WrongEpochsTest {
         topic.produceAll(leader, 1);
         partition = topic.describe(leader);
         controller = cluster.activeController().controllerAddress();
-        quorumEpoch = Voters.describe(cluster, controller).leaderEpoch();
+        quorumEpoch = VoterAdmin.describe(cluster, controller).leaderEpoch();
     }
 
     @AfterEach
@@ -79,7 +79,7 @@ class WrongEpochsTest {
         cluster.runFor(Duration.ofSeconds(3));
         assertEquals(partition, topic.describe(partition.leaderId()));
         assertEquals(quorumEpoch,
-                Voters.describe(cluster, cluster.activeController().controllerAddress()).leaderEpoch());
+                VoterAdmin.describe(cluster, cluster.activeController().controllerAddress()).leaderEpoch());
         topic.produceAll(partition.leaderId(), 1);
         assertEquals(topic.acknowledged(), topic.read(partition.leaderId()));
     }

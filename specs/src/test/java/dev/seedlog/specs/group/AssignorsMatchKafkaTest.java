@@ -3,10 +3,10 @@ package dev.seedlog.specs.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.group.consumer.assignor.AssignorFixtures;
 import dev.seedlog.group.consumer.assignor.GroupSpec;
 import dev.seedlog.group.consumer.assignor.GroupSpec.Member;
 import dev.seedlog.group.consumer.assignor.GroupSpec.Topic;
-import dev.seedlog.group.consumer.assignor.Groups;
 import dev.seedlog.group.consumer.assignor.RangeAssignor;
 import dev.seedlog.group.consumer.assignor.UniformAssignor;
 import dev.seedlog.group.modern.Assignment;
@@ -34,7 +34,8 @@ import org.apache.kafka.coordinator.group.modern.MemberSubscriptionAndAssignment
 class AssignorsMatchKafkaTest {
     @Provide
     Arbitrary<GroupSpec> groups() {
-        return Arbitraries.randomValue(random -> Groups.withRacks(Groups.random(random, 20, 8, 20), member -> null));
+        return Arbitraries.randomValue(
+                random -> AssignorFixtures.withRacks(AssignorFixtures.random(random, 20, 8, 20), member -> null));
     }
 
     @Property
@@ -45,10 +46,10 @@ class AssignorsMatchKafkaTest {
 
     @Property
     void uniformIsBetterBalancedThanKafkasOrAtLeastAsSticky(@ForAll("groups") GroupSpec group) {
-        long[] ours = Groups.cost(group, new UniformAssignor());
+        long[] ours = AssignorFixtures.cost(group, new UniformAssignor());
         List<Assignment<dev.seedlog.base.Uuid>> targets =
                 assign(new org.apache.kafka.coordinator.group.assignor.UniformAssignor(), group);
-        long[] kafkas = Groups.cost(group, Groups.owners(group, targets));
+        long[] kafkas = AssignorFixtures.cost(group, AssignorFixtures.owners(group, targets));
         assertTrue(Arrays.compare(ours, kafkas) <= 0, Arrays.toString(ours) + " > " + Arrays.toString(kafkas));
     }
 

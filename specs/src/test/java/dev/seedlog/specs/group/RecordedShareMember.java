@@ -7,10 +7,10 @@ import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.ClusterClient;
 import dev.seedlog.client.share.AcquiredRecord;
 import dev.seedlog.client.share.AssignedPartition;
+import dev.seedlog.client.share.ClientShareRequest;
 import dev.seedlog.client.share.ShareConsumer;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.client.share.ShareListener;
-import dev.seedlog.client.share.ShareRequest;
-import dev.seedlog.client.share.ShareSettings;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardMessage;
@@ -38,7 +38,7 @@ final class RecordedShareMember implements ShareListener, AutoCloseable {
     static final ClientSettings CLIENT =
             new ClientSettings("member", Nanos.ofSeconds(30), Nanos.ofMillis(20), Nanos.ofSeconds(1), Map.of());
 
-    private final ShareSettings settings;
+    private final ShareConsumerSettings settings;
     private final HistoryRecorder history;
     private final ShareRecorder recording;
     private final Worker worker;
@@ -53,7 +53,7 @@ final class RecordedShareMember implements ShareListener, AutoCloseable {
         void process(AcquiredRecord record, long value, ShardEnv env);
     }
 
-    RecordedShareMember(String server, ShareSettings settings, Recorder recorder, Worker worker) {
+    RecordedShareMember(String server, ShareConsumerSettings settings, Recorder recorder, Worker worker) {
         this.settings = settings;
         this.history = recorder.history();
         this.recording = new ShareRecorder(recorder, settings);
@@ -103,12 +103,12 @@ final class RecordedShareMember implements ShareListener, AutoCloseable {
     }
 
     @Override
-    public void onSent(ShareRequest request) {
+    public void onSent(ClientShareRequest request) {
         record(() -> recording.sent(consumer.memberId(), request));
     }
 
     @Override
-    public void onAcknowledged(ShareRequest request, AssignedPartition partition, ErrorCode error) {
+    public void onAcknowledged(ClientShareRequest request, AssignedPartition partition, ErrorCode error) {
         record(() -> recording.acknowledged(request, partition, error));
     }
 
@@ -119,7 +119,7 @@ final class RecordedShareMember implements ShareListener, AutoCloseable {
     }
 
     @Override
-    public void onCompleted(ShareRequest request, ErrorCode error) {
+    public void onCompleted(ClientShareRequest request, ErrorCode error) {
         record(() -> recording.completed(request, error));
     }
 

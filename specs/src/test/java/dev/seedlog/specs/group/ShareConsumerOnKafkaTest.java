@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.Nanos;
 import dev.seedlog.base.Uuid;
-import dev.seedlog.client.share.AcknowledgeType;
 import dev.seedlog.client.share.AcquiredRecord;
-import dev.seedlog.client.share.ShareSettings;
+import dev.seedlog.client.share.ClientAcknowledgeType;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
@@ -128,20 +128,21 @@ class ShareConsumerOnKafkaTest {
     private static void work(AcquiredRecord record, long value, ShardEnv env) {
         if (value == SLOW) {
             for (int step = 1; step <= 4; step++) {
-                acknowledgeIn(step * LOCK_MS / 3, record, step < 4 ? AcknowledgeType.RENEW : AcknowledgeType.ACCEPT,
+                acknowledgeIn(step * LOCK_MS / 3, record,
+                        step < 4 ? ClientAcknowledgeType.RENEW : ClientAcknowledgeType.ACCEPT,
                         env);
             }
         } else if (value == LATE && record.deliveryCount() == 1) {
-            acknowledgeIn(LOCK_MS * 3 / 2, record, AcknowledgeType.RELEASE, env);
+            acknowledgeIn(LOCK_MS * 3 / 2, record, ClientAcknowledgeType.RELEASE, env);
         } else if (value == POISON || value % 10 == 1 && record.deliveryCount() == 1) {
-            record.acknowledge(AcknowledgeType.RELEASE);
+            record.acknowledge(ClientAcknowledgeType.RELEASE);
         } else {
-            record.acknowledge(value % 10 == 0 ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT);
-            assertFalse(record.acknowledge(AcknowledgeType.RELEASE));
+            record.acknowledge(value % 10 == 0 ? ClientAcknowledgeType.REJECT : ClientAcknowledgeType.ACCEPT);
+            assertFalse(record.acknowledge(ClientAcknowledgeType.RELEASE));
         }
     }
 
-    private static void acknowledgeIn(int delayMs, AcquiredRecord record, AcknowledgeType type, ShardEnv env) {
+    private static void acknowledgeIn(int delayMs, AcquiredRecord record, ClientAcknowledgeType type, ShardEnv env) {
         env.timers().create("work", () -> record.acknowledge(type)).startIn(Nanos.ofMillis(delayMs));
     }
 
@@ -193,7 +194,8 @@ class ShareConsumerOnKafkaTest {
     }
 
     private RecordedShareMember member(int maxRecords, boolean isRecordLimit, RecordedShareMember.Worker worker) {
-        return new RecordedShareMember(server, new ShareSettings(GROUP, maxRecords, isRecordLimit, 200, 1 << 20),
+        return new RecordedShareMember(server,
+                new ShareConsumerSettings(GROUP, maxRecords, isRecordLimit, 200, 1 << 20),
                 recorder, worker);
     }
 

@@ -29,7 +29,7 @@ class KafkaOpensOurDirectoryTest {
         // Kafka must load the identity of the store, and from a snapshot the tombstone of the story's deleted topic.
         directory.set("seedlog.remote.storage.url", folder.resolve("store").toString())
                 .set("metadata.log.max.snapshot.interval.ms", dynamicVoters ? "500" : "3600000");
-        Story story = new Story(directory.bootstrap());
+        DataDirectoryStory story = new DataDirectoryStory(directory.bootstrap());
         try (ForkedJvm seedlog = directory.startSeedlog()) {
             story.begin();
             story.check();

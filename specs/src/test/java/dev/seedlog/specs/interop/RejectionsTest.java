@@ -97,7 +97,7 @@ class RejectionsTest {
     void anUnknownTypeOfMetadataRecordIsNamedAndNothingIsTouched() throws Exception {
         DataDirectory directory = used();
         Path log = directory.path().resolve(METADATA_LOG);
-        long next = MetadataLogs.nextOffset(log);
+        long next = KafkaMetadataLogReader.nextOffset(log);
         // Frame version 1, type 999, version 0, no field.
         byte[] value = {1, (byte) 0xE7, 0x07, 0, 0};
         MemoryRecords batch = MemoryRecords.withRecords(next, Compression.NONE, 100,

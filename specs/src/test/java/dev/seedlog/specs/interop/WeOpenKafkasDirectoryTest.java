@@ -37,7 +37,7 @@ class WeOpenKafkasDirectoryTest {
             directory.staticVoters();
         }
         directory.formatByKafka(options);
-        Story story = new Story(directory.bootstrap());
+        DataDirectoryStory story = new DataDirectoryStory(directory.bootstrap());
         SecurityStory security = new SecurityStory(directory.bootstrap());
         try (ForkedJvm kafka = directory.startKafka()) {
             security.begin();

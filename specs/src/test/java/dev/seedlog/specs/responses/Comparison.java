@@ -60,7 +60,7 @@ final class Comparison {
     }
 
     private void add(Request request, int version, JsonNode kafka, JsonNode seedlog) {
-        for (Difference difference : Difference.between(kafka, seedlog)) {
+        for (FieldDifference difference : FieldDifference.between(kafka, seedlog)) {
             List<ListedDifference> covering = listed.stream()
                     .filter(line -> line.covers(request.api().name, difference)).toList();
             covering.forEach(line -> found.add(line.line()));

@@ -201,10 +201,10 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
     }
 
     /** Kafka shows the partition count of a changelog only after the first heartbeat. */
-    private List<Difference> differences(List<JsonNode> before) throws Exception {
+    private List<FieldDifference> differences(List<JsonNode> before) throws Exception {
         List<JsonNode> after = describe();
         return IntStream.range(0, before.size()).boxed()
-                .flatMap(i -> Difference.between(before.get(i), after.get(i)).stream())
+                .flatMap(i -> FieldDifference.between(before.get(i), after.get(i)).stream())
                 .filter(difference -> !difference.field().endsWith("stateChangelogTopics[store].partitions"))
                 .filter(difference -> !sorted(difference.kafka()).equals(sorted(difference.seedlog()))).toList();
     }

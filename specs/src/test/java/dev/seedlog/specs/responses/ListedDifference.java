@@ -37,7 +37,7 @@ record ListedDifference(String line, Pattern api, Pattern field, Pattern kafka, 
         return Pattern.compile(Pattern.quote(text).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"), Pattern.DOTALL);
     }
 
-    boolean covers(String ofApi, Difference difference) {
+    boolean covers(String ofApi, FieldDifference difference) {
         return api.matcher(ofApi).matches() && field.matcher(difference.field()).matches()
                 && kafka.matcher(difference.kafka()).matches() && seedlog.matcher(difference.seedlog()).matches();
     }

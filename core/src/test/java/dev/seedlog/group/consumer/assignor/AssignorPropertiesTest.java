@@ -23,29 +23,29 @@ class AssignorPropertiesTest {
 
     @Provide
     Arbitrary<GroupSpec> tinyGroups() {
-        return Arbitraries.randomValue(random -> Groups.random(random, 4, 3, 3));
+        return Arbitraries.randomValue(random -> AssignorFixtures.random(random, 4, 3, 3));
     }
 
     @Provide
     Arbitrary<GroupSpec> groups() {
-        return Arbitraries.randomValue(random -> Groups.random(random, 20, 8, 20));
+        return Arbitraries.randomValue(random -> AssignorFixtures.random(random, 20, 8, 20));
     }
 
     @Property
     void uniformFindsTheBestOfAllAssignments(@ForAll("tinyGroups") GroupSpec group) {
-        int[][] owners = Groups.owners(group, uniform.assign(group));
-        String cost = Arrays.toString(Groups.cost(group, owners));
+        int[][] owners = AssignorFixtures.owners(group, uniform.assign(group));
+        String cost = Arrays.toString(AssignorFixtures.cost(group, owners));
         assertEquals(Arrays.toString(minCost(group, owners, 0, 0)), cost);
     }
 
     /** Tries all owners for this partition and for those after it. */
     private static long[] minCost(GroupSpec group, int[][] owners, int topic, int number) {
         if (topic == owners.length) {
-            return Groups.cost(group, owners);
+            return AssignorFixtures.cost(group, owners);
         } else if (number == owners[topic].length) {
             return minCost(group, owners, topic + 1, 0);
         }
-        return IntStream.of(Groups.subscribers(group, topic)).mapToObj(member -> {
+        return IntStream.of(AssignorFixtures.subscribers(group, topic)).mapToObj(member -> {
             owners[topic][number] = member;
             return minCost(group, owners, topic, number + 1);
         }).min(Arrays::compare).orElseThrow();
@@ -58,8 +58,8 @@ class AssignorPropertiesTest {
 
     @Property
     void racksCostUniformNeitherBalanceNorStickiness(@ForAll("groups") GroupSpec group) {
-        long[] with = Groups.cost(group, uniform);
-        long[] without = Groups.cost(Groups.withRacks(group, member -> null), uniform);
+        long[] with = AssignorFixtures.cost(group, uniform);
+        long[] without = AssignorFixtures.cost(AssignorFixtures.withRacks(group, member -> null), uniform);
         assertEquals(List.of(without[0], without[1]), List.of(with[0], with[1]));
     }
 
@@ -67,7 +67,7 @@ class AssignorPropertiesTest {
     void aSecondRunChangesNothing(@ForAll("groups") GroupSpec group) {
         for (Assignor assignor : List.of(uniform, range)) {
             List<Assignment<Uuid>> targets = assignor.assign(group);
-            assertEquals(targets, assignor.assign(Groups.withTargets(group, targets)));
+            assertEquals(targets, assignor.assign(AssignorFixtures.withTargets(group, targets)));
         }
     }
 
@@ -76,23 +76,23 @@ class AssignorPropertiesTest {
         for (Assignor assignor : List.of(uniform, range)) {
             List<Assignment<Uuid>> targets = new ArrayList<>(assignor.assign(group));
             targets.set(0, targets.get(0).plus(targets.get(targets.size() - 1)));
-            GroupSpec overlapping = Groups.withTargets(group, targets);
-            Groups.owners(overlapping, assignor.assign(overlapping));
+            GroupSpec overlapping = AssignorFixtures.withTargets(group, targets);
+            AssignorFixtures.owners(overlapping, assignor.assign(overlapping));
         }
     }
 
     @Property
     void rangeBalancesEachTopicAndKeepsEqualNumbersTogether(@ForAll("groups") GroupSpec group) {
-        int[][] owners = Groups.owners(group, range.assign(group));
+        int[][] owners = AssignorFixtures.owners(group, range.assign(group));
         for (int topic = 0; topic < owners.length; topic++) {
-            int[] subscribers = Groups.subscribers(group, topic);
+            int[] subscribers = AssignorFixtures.subscribers(group, topic);
             for (int member : subscribers) {
                 long count = IntStream.of(owners[topic]).filter(owner -> owner == member).count();
                 assertTrue(Math.abs(count * subscribers.length - owners[topic].length) < subscribers.length);
             }
             for (int other = 0; other < topic; other++) {
                 if (owners[other].length == owners[topic].length
-                        && Arrays.equals(subscribers, Groups.subscribers(group, other))) {
+                        && Arrays.equals(subscribers, AssignorFixtures.subscribers(group, other))) {
                     assertEquals(Arrays.toString(owners[other]), Arrays.toString(owners[topic]));
                 }
             }
@@ -101,10 +101,10 @@ class AssignorPropertiesTest {
 
     @Property
     void racksCostRangeNoStickinessWhenAMemberLeaves(@ForAll("groups") GroupSpec group) {
-        List<Member> members = Groups.withTargets(group, range.assign(group)).members();
+        List<Member> members = AssignorFixtures.withTargets(group, range.assign(group)).members();
         GroupSpec smaller = new GroupSpec(group.topics(), group.subscriptions(), members.subList(1, members.size()));
-        long[] without = Groups.cost(Groups.withRacks(smaller, member -> null), range);
-        assertTrue(Groups.cost(smaller, range)[1] <= without[1]);
+        long[] without = AssignorFixtures.cost(AssignorFixtures.withRacks(smaller, member -> null), range);
+        assertTrue(AssignorFixtures.cost(smaller, range)[1] <= without[1]);
     }
 
     @Property
@@ -112,7 +112,8 @@ class AssignorPropertiesTest {
         List<Topic> topics = group.topics().stream().map(topic -> new Topic(topic.id(), topic.partitionCount(), p -> {
             throw new AssertionError("a lookup");
         })).toList();
-        GroupSpec blind = Groups.withRacks(new GroupSpec(topics, group.subscriptions(), group.members()), m -> null);
+        GroupSpec blind =
+                AssignorFixtures.withRacks(new GroupSpec(topics, group.subscriptions(), group.members()), m -> null);
         uniform.assign(blind);
         range.assign(blind);
     }

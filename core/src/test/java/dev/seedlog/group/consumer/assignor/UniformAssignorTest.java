@@ -18,74 +18,79 @@ class UniformAssignorTest {
     private final Assignor assignor = new UniformAssignor();
 
     static void assertBalanced(GroupSpec group, List<Assignment<Uuid>> targets) {
-        int[][] owners = Groups.owners(group, targets);
+        int[][] owners = AssignorFixtures.owners(group, targets);
         for (int topic = 0; topic < owners.length; topic++) {
             int max = IntStream.of(owners[topic]).map(member -> targets.get(member).size()).max().orElse(0);
-            assertTrue(IntStream.of(Groups.subscribers(group, topic)).allMatch(m -> targets.get(m).size() >= max - 1));
+            assertTrue(IntStream.of(AssignorFixtures.subscribers(group, topic))
+                    .allMatch(m -> targets.get(m).size() >= max - 1));
         }
     }
 
     @Test
     void aGroupWithoutMembersOrTopicsGetsNothing() {
-        assertEquals(List.of(), assignor.assign(Groups.group(Groups.topics(), 0)));
-        assertEquals(List.of(Assignment.empty()), assignor.assign(Groups.group(Groups.topics(), 1)));
+        assertEquals(List.of(), assignor.assign(AssignorFixtures.group(AssignorFixtures.topics(), 0)));
+        assertEquals(List.of(Assignment.empty()),
+                assignor.assign(AssignorFixtures.group(AssignorFixtures.topics(), 1)));
     }
 
     @Test
     void eachTopicIsSpreadOverNewMembers() {
-        GroupSpec group = Groups.group(Groups.topics(3, 3, 3), 3);
+        GroupSpec group = AssignorFixtures.group(AssignorFixtures.topics(3, 3, 3), 3);
         assertEquals("[[0, 1, 2], [0, 1, 2], [0, 1, 2]]",
-                Arrays.deepToString(Groups.owners(group, assignor.assign(group))));
+                Arrays.deepToString(AssignorFixtures.owners(group, assignor.assign(group))));
     }
 
     @Test
     void aSecondMemberGetsAPartOfEachTopic() {
-        List<Topic> topics = Groups.topics(20, 20, 20, 20);
-        GroupSpec group = Groups.withTargets(Groups.group(topics, 2), assignor.assign(Groups.group(topics, 1)));
-        for (int[] owners : Groups.owners(group, assignor.assign(group))) {
+        List<Topic> topics = AssignorFixtures.topics(20, 20, 20, 20);
+        GroupSpec group = AssignorFixtures.withTargets(AssignorFixtures.group(topics, 2),
+                assignor.assign(AssignorFixtures.group(topics, 1)));
+        for (int[] owners : AssignorFixtures.owners(group, assignor.assign(group))) {
             assertEquals(2, IntStream.of(owners).distinct().count());
         }
     }
 
     @Test
     void aJoinMovesOnlyTheShareOfTheNewMember() {
-        List<Topic> topics = Groups.topics(30_000, 20_000);
-        GroupSpec group = Groups.withTargets(Groups.group(topics, 100), assignor.assign(Groups.group(topics, 99)));
+        List<Topic> topics = AssignorFixtures.topics(30_000, 20_000);
+        GroupSpec group = AssignorFixtures.withTargets(AssignorFixtures.group(topics, 100),
+                assignor.assign(AssignorFixtures.group(topics, 99)));
         assertBalanced(group, assignor.assign(group));
-        assertEquals(500, Groups.cost(group, assignor)[1]);
+        assertEquals(500, AssignorFixtures.cost(group, assignor)[1]);
     }
 
     @Test
     void theBudgetSufficesWhenThousandsJoinFiveMembersWithNestedSubscriptions() {
-        List<Topic> topics = Groups.topics(IntStream.generate(() -> 1_000).limit(100).toArray());
+        List<Topic> topics = AssignorFixtures.topics(IntStream.generate(() -> 1_000).limit(100).toArray());
         int[][] subscriptions = IntStream.range(0, 5_000).mapToObj(i -> IntStream.range(0, 20 + i % 5 * 20).toArray())
                 .toArray(int[][]::new);
-        GroupSpec group = Groups.withTargets(Groups.group(topics, subscriptions),
-                assignor.assign(Groups.group(topics, Arrays.copyOf(subscriptions, 5))));
+        GroupSpec group = AssignorFixtures.withTargets(AssignorFixtures.group(topics, subscriptions),
+                assignor.assign(AssignorFixtures.group(topics, Arrays.copyOf(subscriptions, 5))));
         assertBalanced(group, assignor.assign(group));
     }
 
     @Test
     void aChainOfMovesBalancesWhatNoSingleMoveCan() {
-        GroupSpec group = Groups.withTargets(
-                Groups.group(Groups.topics(3, 3), new int[] {0}, new int[] {0, 1}, new int[] {1}),
+        GroupSpec group = AssignorFixtures.withTargets(
+                AssignorFixtures.group(AssignorFixtures.topics(3, 3), new int[] {0}, new int[] {0, 1}, new int[] {1}),
                 List.of(target(0, 0, 1, 2), target(1, 0, 1), target(1, 2)));
         assertEquals(List.of(2, 2, 2), assignor.assign(group).stream().map(Assignment::size).toList());
-        assertEquals(2, Groups.cost(group, assignor)[1]);
+        assertEquals(2, AssignorFixtures.cost(group, assignor)[1]);
     }
 
     @Test
     void aGroupThatIsTooLargeForASearchStillUsesRacks() {
-        GroupSpec group = Groups.withRacks(Groups.group(Groups.topics(30_000), 30),
+        GroupSpec group = AssignorFixtures.withRacks(AssignorFixtures.group(AssignorFixtures.topics(30_000), 30),
                 member -> List.of("c", "a", "b").get(member / 10));
-        assertEquals(0, Groups.cost(group, assignor)[2]);
+        assertEquals(0, AssignorFixtures.cost(group, assignor)[2]);
     }
 
     @Test
     void aPartitionStaysInTheWrongRack() {
-        GroupSpec group = Groups.withRacks(Groups.group(Groups.topics(2), 2), List.of("a", "b")::get);
+        GroupSpec group = AssignorFixtures.withRacks(AssignorFixtures.group(AssignorFixtures.topics(2), 2),
+                List.of("a", "b")::get);
         List<Assignment<Uuid>> crossed = List.of(target(0, 1), target(0, 0));
-        assertEquals(crossed, assignor.assign(Groups.withTargets(group, crossed)));
+        assertEquals(crossed, assignor.assign(AssignorFixtures.withTargets(group, crossed)));
     }
 
     @Test
@@ -95,10 +100,10 @@ class UniformAssignorTest {
         Ownership ownership = new Ownership(group);
         GreedyBalancer balancer = new GreedyBalancer(group, ownership, new Racks(group));
         balancer.rebalance(new WorkBudget(100_000));
-        long limited = Groups.cost(line, Groups.owners(line, ownership.targets()))[0];
+        long limited = AssignorFixtures.cost(line, AssignorFixtures.owners(line, ownership.targets()))[0];
         balancer.rebalance(WorkBudget.unlimited());
         assertBalanced(line, ownership.targets());
-        assertTrue(Groups.cost(line, Groups.owners(line, ownership.targets()))[0] < limited);
+        assertTrue(AssignorFixtures.cost(line, AssignorFixtures.owners(line, ownership.targets()))[0] < limited);
     }
 
     @Test
@@ -107,15 +112,16 @@ class UniformAssignorTest {
         GroupIndex group = new GroupIndex(line);
         Ownership ownership = new Ownership(group);
         assertFalse(new ChainOptimizer(group, ownership, null, new WorkBudget(ChainOptimizer.MAX_STEPS)).optimize());
-        Groups.owners(line, ownership.targets());
+        AssignorFixtures.owners(line, ownership.targets());
     }
 
     @Test
     void singleMovesBalanceWhatRacksAndAnUnfinishedSearchLeave() {
-        List<Topic> topics = Groups.topics(new Random(1).ints(201, 100, 130).toArray());
+        List<Topic> topics = AssignorFixtures.topics(new Random(1).ints(201, 100, 130).toArray());
         int[][] subscriptions = IntStream.range(0, 600).mapToObj(i -> new int[] {i / 3, i / 3 + 1})
                 .toArray(int[][]::new);
-        GroupSpec group = Groups.withRacks(Groups.group(topics, subscriptions), i -> i % 3 == 0 ? "a" : "b");
+        GroupSpec group =
+                AssignorFixtures.withRacks(AssignorFixtures.group(topics, subscriptions), i -> i % 3 == 0 ? "a" : "b");
         assertBalanced(group, assignor.assign(group));
     }
 
@@ -124,12 +130,12 @@ class UniformAssignorTest {
         int size = 100;
         int[] numbers = IntStream.range(0, size).toArray();
         int[][] subscriptions = IntStream.range(0, size).mapToObj(i -> new int[] {i, i + 1}).toArray(int[][]::new);
-        List<Topic> topics = Groups.topics(IntStream.generate(() -> size).limit(size + 1).toArray());
-        return Groups.withTargets(Groups.group(topics, subscriptions), IntStream.range(0, size)
+        List<Topic> topics = AssignorFixtures.topics(IntStream.generate(() -> size).limit(size + 1).toArray());
+        return AssignorFixtures.withTargets(AssignorFixtures.group(topics, subscriptions), IntStream.range(0, size)
                 .mapToObj(i -> target(i + 1, numbers).plus(i == 0 ? target(0, numbers) : Assignment.empty())).toList());
     }
 
     private static Assignment<Uuid> target(int topic, int... numbers) {
-        return Assignment.<Uuid>builder(0).addAll(Groups.id(topic), IntList.of(numbers)).build();
+        return Assignment.<Uuid>builder(0).addAll(AssignorFixtures.id(topic), IntList.of(numbers)).build();
     }
 }

@@ -3,8 +3,8 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.cli.client.Cell;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Pending;
-import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.tier.StoreViews;
 import dev.seedlog.client.admin.AdminCall;
@@ -46,7 +46,7 @@ public final class ClusterStatus {
     private final Duration maxWait;
     private final List<String> problems = new ArrayList<>();
     private final Map<Integer, String> software = new TreeMap<>();
-    private final Report report = new Report();
+    private final ObjectDescription report = new ObjectDescription();
 
     private ClusterStatus(ClientSession session) {
         this.session = session;
@@ -74,7 +74,7 @@ public final class ClusterStatus {
         return problems.isEmpty();
     }
 
-    Report report() {
+    ObjectDescription report() {
         return report;
     }
 

@@ -28,7 +28,7 @@ final class GroupDelete extends ClientCommand {
         for (String groupId : groupIds.stream().distinct().toList()) {
             Pending<Void> deletion = session.startChange("delete group '" + groupId + "'", GroupCalls.delete(groupId));
             if (deletion.error() == ErrorCode.GROUP_ID_NOT_FOUND) {
-                failures.add(new Groups(session).notFound(groupId));
+                failures.add(new GroupFinder(session).notFound(groupId));
             } else if (deletion.succeeds(failures)) {
                 table.add(groupId);
             }

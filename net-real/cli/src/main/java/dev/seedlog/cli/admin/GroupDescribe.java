@@ -6,7 +6,7 @@ import dev.seedlog.cli.client.Cell;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.GroupCalls;
@@ -41,9 +41,9 @@ final class GroupDescribe extends ClientCommand {
 
     @Override
     protected void run(ClientSession session) {
-        Groups groups = new Groups(session);
+        GroupFinder groups = new GroupFinder(session);
         GroupCalls.Group group = groups.describe(groupId);
-        if (group != null && Groups.isShare(group)) {
+        if (group != null && GroupFinder.isShare(group)) {
             ShareGroupReport share = ShareGroupReport.fetch(session, group);
             print(report(group).field("TOTAL LAG", share.totalLag())
                     .table("MEMBERS", table(group.members(), share.ends())).table("PARTITIONS", share.partitions()));
@@ -62,7 +62,7 @@ final class GroupDescribe extends ClientCommand {
         SortedSet<TopicPartition> partitions = new TreeSet<>(committed.keySet());
         partitions.addAll(owners.keySet());
         partitions.addAll(targets.keySet());
-        EndOffsets ends = EndOffsets.of(session, partitions);
+        ListedEndOffsets ends = ListedEndOffsets.of(session, partitions);
         partitions.removeIf(partition -> !committed.containsKey(partition) && !ends.exists(partition));
 
         String[] headings = {"TOPIC", "PARTITION", "OFFSET", "END OFFSET", "LAG", "MEMBER", "TARGET MEMBER"};
@@ -83,10 +83,11 @@ final class GroupDescribe extends ClientCommand {
         CommandFailure.throwAll(ends.failures());
     }
 
-    private Report report(GroupCalls.@Nullable Group group) {
-        Report report = new Report().field("GROUP", groupId).field("TYPE", group == null ? null : group.type())
-                .field("STATE", group == null ? null : group.state())
-                .field("ASSIGNOR", group == null ? null : Cell.noneIfEmpty(group.protocol()));
+    private ObjectDescription report(GroupCalls.@Nullable Group group) {
+        ObjectDescription report =
+                new ObjectDescription().field("GROUP", groupId).field("TYPE", group == null ? null : group.type())
+                        .field("STATE", group == null ? null : group.state())
+                        .field("ASSIGNOR", group == null ? null : Cell.noneIfEmpty(group.protocol()));
         return group == null || group.epoch() == null ? report
                 : report.field("EPOCH", group.epoch()).field("TARGET EPOCH", group.targetEpoch());
     }
@@ -104,7 +105,7 @@ final class GroupDescribe extends ClientCommand {
     }
 
     /** A column after the fifth is shown only if the type of the group has values for it. */
-    private static Table table(List<GroupCalls.Member> members, EndOffsets ends) {
+    private static Table table(List<GroupCalls.Member> members, ListedEndOffsets ends) {
         List<String> headings = List.of("MEMBER", "INSTANCE", "CLIENT", "HOST", "PARTITIONS", "TARGET PARTITIONS",
                 "EPOCH", "PROTOCOL", "ACTIVE TASKS", "STANDBY TASKS");
         List<@Nullable Object[]> rows = members.stream().map(member -> row(member, ends)).toList();
@@ -116,7 +117,7 @@ final class GroupDescribe extends ClientCommand {
         return table;
     }
 
-    private static @Nullable Object[] row(GroupCalls.Member member, EndOffsets ends) {
+    private static @Nullable Object[] row(GroupCalls.Member member, ListedEndOffsets ends) {
         GroupCalls.Tasks tasks = member.tasks();
         List<TopicPartition> target = member.target();
         return new @Nullable Object[] {member.memberId(), member.instanceId(), Cell.noneIfEmpty(member.client().id()),

@@ -24,7 +24,7 @@ final class GroupList extends ClientCommand {
     protected void run(ClientSession session) {
         SortedMap<String, @Nullable Object[]> rows = new TreeMap<>();
         List<CommandFailure> failures = new ArrayList<>();
-        new Groups(session).listByBroker().forEach((brokerId, list) -> {
+        new GroupFinder(session).listByBroker().forEach((brokerId, list) -> {
             if (!list.succeeds(failures)) {
                 return;
             }

@@ -63,12 +63,12 @@ final class GroupSeek extends ClientCommand {
 
     @Override
     protected void run(ClientSession session) {
-        Groups groups = new Groups(session);
+        GroupFinder groups = new GroupFinder(session);
         GroupCalls.Group group = groups.describe(groupId);
         if (group != null && !group.members().isEmpty()) {
             throw active();
         }
-        boolean isShare = group == null ? share : Groups.isShare(group);
+        boolean isShare = group == null ? share : GroupFinder.isShare(group);
         if (share && !isShare) {
             throw CommandFailure.failed("group '" + groupId + "' exists, and is no share group");
         }

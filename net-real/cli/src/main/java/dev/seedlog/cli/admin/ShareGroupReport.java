@@ -18,16 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param totalLag null if a lag could not be fetched, or if the group has begun to read no partition
  * @param failures the reasons for values that are missing
  */
-record ShareGroupReport(Table partitions, EndOffsets ends, @Nullable Long totalLag, List<CommandFailure> failures) {
+record ShareGroupReport(Table partitions, ListedEndOffsets ends, @Nullable Long totalLag,
+        List<CommandFailure> failures) {
 
     static ShareGroupReport fetch(ClientSession session, GroupCalls.Group group) {
-        ShareGroupCalls.Offsets offsets = new Groups(session).shareOffsets(group.groupId());
+        ShareGroupCalls.Offsets offsets = new GroupFinder(session).shareOffsets(group.groupId());
         SortedMap<TopicPartition, Integer> memberCounts = new TreeMap<>();
         offsets.progress().keySet().forEach(partition -> memberCounts.put(partition, 0));
         offsets.errors().keySet().forEach(partition -> memberCounts.put(partition, 0));
         group.members()
                 .forEach(member -> member.assignment().forEach(each -> memberCounts.merge(each, 1, Integer::sum)));
-        EndOffsets ends = EndOffsets.of(session, memberCounts.keySet());
+        ListedEndOffsets ends = ListedEndOffsets.of(session, memberCounts.keySet());
 
         Table table = new Table("TOPIC", "PARTITION", "START OFFSET", "END OFFSET", "LAG", "MEMBERS");
         memberCounts.forEach((partition, members) -> {

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.help.Examples;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -53,7 +53,7 @@ public final class StatusCommand extends ClientCommand {
 
     private void watch(ClientSession session) {
         do {
-            Report report = reportOrOutage(session).field("TIME", OffsetDateTime.now(ZoneId.systemDefault())
+            ObjectDescription report = reportOrOutage(session).field("TIME", OffsetDateTime.now(ZoneId.systemDefault())
                     .truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME));
             if (isJson()) {
                 print(report);
@@ -68,14 +68,14 @@ public final class StatusCommand extends ClientCommand {
         throw new CommandFailure(CommandFailure.Kind.INTERRUPTED, List.of());
     }
 
-    private Report reportOrOutage(ClientSession session) {
+    private ObjectDescription reportOrOutage(ClientSession session) {
         try {
             return ClusterStatus.of(session, all || isJson()).report();
         } catch (CommandFailure e) {
             if (e.kind() != CommandFailure.Kind.UNAVAILABLE) {
                 throw e;
             }
-            return new Report().field("HEALTH", "unavailable").field("PROBLEMS",
+            return new ObjectDescription().field("HEALTH", "unavailable").field("PROBLEMS",
                     List.of(requireNonNull(e.getMessage())));
         }
     }

@@ -3,7 +3,7 @@ package dev.seedlog.cli.admin;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.admin.UnhealthyPartition.Problem;
 import dev.seedlog.cli.client.Cell;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.client.admin.StopCost;
 import dev.seedlog.client.admin.StopCost.Remainder;
@@ -34,14 +34,14 @@ record StopReport(StopCost cost) {
      *
      * @param listsAll whether it has all affected partitions, or only the worst
      */
-    Report report(int nodeId, boolean listsAll) {
+    ObjectDescription report(int nodeId, boolean listsAll) {
         List<String> effects = effects(rest -> true);
         String verdict = !cost.canStop() ? "no" : effects.isEmpty() ? "yes" : "yes; waiting would not lower the cost";
         int count = cost.partitions().size();
         int rows = listsAll ? count : Math.min(count, MAX_PARTITION_ROWS);
         Table quorum = new Table("LEFT IN SYNC", "NEEDED", "WAITS FOR NODES");
         cost.quorum().ifPresent(rest -> quorum.add(rest.inSync().size(), rest.minInSync(), rest.lagging()));
-        return new Report().field("NODE", nodeId).field("CAN STOP", new Cell(verdict, cost.canStop()))
+        return new ObjectDescription().field("NODE", nodeId).field("CAN STOP", new Cell(verdict, cost.canStop()))
                 .field("COST", new Cell(effects.isEmpty() ? "none" : String.join("; ", effects), effects))
                 .table("QUORUM", quorum)
                 .table("PARTITIONS" + (rows == count ? "" : " (" + rows + " of " + count + "; --all lists all)"),

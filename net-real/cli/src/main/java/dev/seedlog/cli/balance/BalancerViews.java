@@ -2,7 +2,7 @@ package dev.seedlog.cli.balance;
 
 import dev.seedlog.base.json.JsonObject;
 import dev.seedlog.cli.client.Cell;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.wire.extension.BalancerPlanField;
 import dev.seedlog.wire.extension.BalancerStatusField;
@@ -14,7 +14,7 @@ final class BalancerViews {
     private BalancerViews() {
     }
 
-    static Report plan(BalancerPlanField plan, int shownMoves) {
+    static ObjectDescription plan(BalancerPlanField plan, int shownMoves) {
         Table brokers = new Table("BROKER", "RACK", "STATE", "REPLICAS", "LEADERS", "SIZE");
         plan.brokers().forEach(broker -> brokers.add(broker.id(), Cell.noneIfEmpty(broker.rack()), broker.state(),
                 change(broker.replicasBefore(), broker.replicasAfter(), String::valueOf),
@@ -24,7 +24,7 @@ final class BalancerViews {
         plan.moves().subList(0, shownMoves).forEach(move -> moves.add(move.topic(), move.partition(), move.from(),
                 move.to(), Cell.ofBytes(move.copiedBytes()), move.reason()));
         Cell throttle = Cell.ofBytes(plan.throttleBytesPerSecond());
-        return new Report().field("PARTITIONS TO CHANGE", plan.moveCount())
+        return new ObjectDescription().field("PARTITIONS TO CHANGE", plan.moveCount())
                 .field("TO COPY", Cell.ofBytes(plan.copiedBytes()))
                 .field("THROTTLE", new Cell(throttle.text() + "/s for each broker", throttle.value()))
                 .table("BROKERS", brokers).table("MOVES", moves).sentences("NOTES", plan.notes());
@@ -35,13 +35,13 @@ final class BalancerViews {
                 new JsonObject().put("before", before).put("after", after));
     }
 
-    static Report status(BalancerStatusField status) {
+    static ObjectDescription status(BalancerStatusField status) {
         Table moves = new Table("TOPIC", "PARTITION", "FROM", "TO", "COPIED", "SIZE", "REASON");
         status.moves().forEach(move -> moves.add(move.topic(), move.partition(), move.from(), move.to(),
                 Cell.ofBytes(move.copiedBytes()), Cell.ofBytes(move.sizeBytes()), move.reason()));
         Table stalls = new Table("SUBJECT", "REASON");
         status.stalls().forEach(stall -> stalls.add(stall.subject(), stall.reason()));
-        return new Report().field("STATE", status.state().toLowerCase(Locale.ROOT))
+        return new ObjectDescription().field("STATE", status.state().toLowerCase(Locale.ROOT))
                 .field("AUTOMATIC", status.isAutomatic()).field("IN MAINTENANCE", status.inMaintenance())
                 .field("MOVES LEFT", status.moves().size() + status.waitingMoves())
                 .field("LEFT TO COPY", Cell.ofBytes(remainingBytes(status))).field("STALLED", status.stallCount())

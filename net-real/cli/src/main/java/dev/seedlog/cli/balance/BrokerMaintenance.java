@@ -2,7 +2,7 @@ package dev.seedlog.cli.balance;
 
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.BalancerCalls;
 import dev.seedlog.wire.extension.BalancerAction;
@@ -31,7 +31,7 @@ public final class BrokerMaintenance extends ClientCommand {
         BalancerPlanField result = session.call((end ? "end" : "begin") + " the maintenance of broker " + brokerId,
                 BalancerCalls.execute(BalancerCalls.ofBroker(
                         end ? BalancerAction.END_MAINTENANCE : BalancerAction.BEGIN_MAINTENANCE, brokerId)));
-        print(new Report().field("BROKER", brokerId).field("IN MAINTENANCE", !end)
+        print(new ObjectDescription().field("BROKER", brokerId).field("IN MAINTENANCE", !end)
                 .field("LEADERSHIPS MOVED", result.moveCount()).sentences("NOTES", result.notes()));
     }
 }

@@ -5,7 +5,7 @@ import dev.seedlog.cli.NodeOptions;
 import dev.seedlog.cli.client.Cell;
 import dev.seedlog.cli.client.CommandFailure;
 import dev.seedlog.cli.client.ConnectionOptions;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.TerminalCommand;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.node.MoveCheck;
@@ -52,7 +52,7 @@ final class MigrateCheck extends TerminalCommand {
     @Override
     protected void run() {
         MoveCheck check = back ? MoveCheck.toKafka(findings) : MoveCheck.toSeedlog(findings, heapBytes());
-        Report report = new Report().field("MOVE TO", back ? "Kafka" : "Seedlog");
+        ObjectDescription report = new ObjectDescription().field("MOVE TO", back ? "Kafka" : "Seedlog");
         if (node.isGiven() || !connection.isGiven()) {
             checkNode(check, report);
         } else {
@@ -72,7 +72,7 @@ final class MigrateCheck extends TerminalCommand {
         }
     }
 
-    private void checkNode(MoveCheck check, Report report) {
+    private void checkNode(MoveCheck check, ObjectDescription report) {
         // Settings that only Seedlog rejects or ignores do not matter to Kafka.
         NodeInspection inspection =
                 new NodeInspection(node, terminal().environment(), findings, back ? new MoveFindings() : findings);

@@ -2,7 +2,7 @@ package dev.seedlog.cli.migrate;
 
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.FeatureCalls;
 import dev.seedlog.metadata.SupportedFeatures;
@@ -26,7 +26,7 @@ final class MigrateFinish extends ClientCommand {
         short level = SupportedFeatures.CURRENT.range(FEATURE).max();
         if (execute) {
             cluster.change("raise " + FEATURE, FeatureCalls.update(FEATURE, level, FeatureCalls.Change.UPGRADE));
-            print(new Report().field("FEATURE", FEATURE).field("LEVEL", (int) level));
+            print(new ObjectDescription().field("FEATURE", FEATURE).field("LEVEL", (int) level));
         } else {
             cluster.change("raise " + FEATURE, FeatureCalls.validateUpgrade(FEATURE, level));
             warn("all nodes support " + FEATURE + "=" + level + ", and nothing was changed; after --execute neither"

@@ -5,8 +5,8 @@ import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Pending;
-import dev.seedlog.cli.client.Report;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.Topics;
 import dev.seedlog.cli.help.Examples;
@@ -45,7 +45,8 @@ final class TopicDescribe extends ClientCommand {
     @Override
     protected void run(ClientSession session) {
         MetadataResponseTopic topic = Topics.find(session, name);
-        print(new Report().field("TOPIC", name).field("ID", topic.topicId().isZero() ? null : topic.topicId())
+        print(new ObjectDescription().field("TOPIC", name)
+                .field("ID", topic.topicId().isZero() ? null : topic.topicId())
                 .field("PARTITION COUNT", topic.partitions().size())
                 .field("REPLICATION FACTOR", TopicList.replicationFactor(topic))
                 .table("CONFIGS", configs(session)).table("PARTITIONS", partitions(session, topic)));

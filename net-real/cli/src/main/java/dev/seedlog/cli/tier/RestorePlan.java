@@ -1,7 +1,7 @@
 package dev.seedlog.cli.tier;
 
 import dev.seedlog.base.config.TopicConfigKeys;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
@@ -60,7 +60,7 @@ record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<St
     }
 
     /** Adds the plan to a report. */
-    Report describe(Report report, long nowMs) {
+    ObjectDescription describe(ObjectDescription report, long nowMs) {
         Table partitions = new Table("PARTITION", "START", "END", "SEGMENTS", "SIZE", "NEWEST RECORD");
         for (RestoreSource.Partition partition : source.partitions()) {
             List<RemoteSegment> all = partition.segments().all();

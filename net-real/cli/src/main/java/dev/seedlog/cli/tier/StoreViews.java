@@ -1,6 +1,6 @@
 package dev.seedlog.cli.tier;
 
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.wire.extension.StoreStatus;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public final class StoreViews {
     }
 
     /** Adds a table of the brokers, and their problems in full. */
-    public Report addTo(Report report) {
+    public ObjectDescription addTo(ObjectDescription report) {
         Table table = new Table("BROKER", "URL", "STATE", "FAILING PARTITIONS");
         List<String> sentences = new ArrayList<>();
         byBroker.forEach((id, status) -> {

@@ -4,7 +4,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.AdminCall;
 import dev.seedlog.client.admin.ClusterCalls;
@@ -33,7 +33,7 @@ final class TierAdopt extends ClientCommand {
     @Override
     protected void run(ClientSession cluster) {
         StoreViews views = ask(cluster);
-        print(views.addTo(new Report()));
+        print(views.addTo(new ObjectDescription()));
         List<String> codes = views.byBroker().values().stream().map(StoreStatus::adoptionCode).distinct().toList();
         if (codes.isEmpty()) {
             throw CommandFailure.failed("no broker reports an object store");

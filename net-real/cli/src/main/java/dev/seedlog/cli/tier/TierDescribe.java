@@ -1,7 +1,7 @@
 package dev.seedlog.cli.tier;
 
 import dev.seedlog.base.config.ObjectStoreConfig;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.TerminalCommand;
 import dev.seedlog.cli.help.Examples;
@@ -40,7 +40,8 @@ final class TierDescribe extends TerminalCommand {
         ObjectStoreConfig location = store.resolve(terminal().environment());
         try (StoreSession session = new StoreSession(interruption())) {
             Bucket bucket = new Bucket(session, location);
-            Report report = new Report().field("LOCATION", bucket.url()).field("CLUSTER", bucket.owner());
+            ObjectDescription report =
+                    new ObjectDescription().field("LOCATION", bucket.url()).field("CLUSTER", bucket.owner());
             print(nameOrId == null ? report.table("TOPICS", topics(bucket))
                     : describe(bucket.findOne(nameOrId), report));
         }
@@ -68,7 +69,7 @@ final class TierDescribe extends TerminalCommand {
         return partitions.stream().allMatch(partition -> partition.origins().isEmpty()) ? "tiered" : "restored";
     }
 
-    private static Report describe(StoredTopic topic, Report report) {
+    private static ObjectDescription describe(StoredTopic topic, ObjectDescription report) {
         List<StoredPartition> partitions = topic.partitions();
         TopicDescription description = topic.descriptionIn(partitions);
         Table configs = new Table("KEY", "VALUE");

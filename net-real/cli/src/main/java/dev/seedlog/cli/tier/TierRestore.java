@@ -12,7 +12,7 @@ import dev.seedlog.base.config.ObjectStoreConfig;
 import dev.seedlog.cli.client.ClientCommand;
 import dev.seedlog.cli.client.ClientSession;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.help.Examples;
 import dev.seedlog.cli.tier.StoreSession.Result;
 import dev.seedlog.client.admin.AdminCall;
@@ -110,8 +110,10 @@ final class TierRestore extends ClientCommand {
             RestorePlan plan = exists ? resume(cluster, source, topic, target)
                     : RestorePlan.ofNew(source, name, replicas != null ? replicas
                             : Integer.parseInt(setting(cluster, metadata, "default.replication.factor")), overrides);
-            print(plan.describe(new Report().field("SOURCE", location.url()).field("SOURCE ID", source.topic().id())
-                    .field("INTO", target.url()), System.currentTimeMillis()));
+            print(plan.describe(
+                    new ObjectDescription().field("SOURCE", location.url()).field("SOURCE ID", source.topic().id())
+                            .field("INTO", target.url()),
+                    System.currentTimeMillis()));
             if (exists) {
                 warn("an earlier run has created topic '" + name + "', which keeps its offsets and settings");
             }

@@ -2,7 +2,7 @@ package dev.seedlog.cli.tier;
 
 import dev.seedlog.base.config.ObjectStoreConfig;
 import dev.seedlog.cli.client.CommandFailure;
-import dev.seedlog.cli.client.Report;
+import dev.seedlog.cli.client.ObjectDescription;
 import dev.seedlog.cli.client.Table;
 import dev.seedlog.cli.client.TerminalCommand;
 import dev.seedlog.cli.help.Examples;
@@ -71,8 +71,9 @@ final class TierVerify extends TerminalCommand {
         }
     }
 
-    private Report report() {
-        return new Report().table("TOPICS", topics).table("BAD OBJECTS", badObjects).table("NOT SERVED", unserved);
+    private ObjectDescription report() {
+        return new ObjectDescription().table("TOPICS", topics).table("BAD OBJECTS", badObjects).table("NOT SERVED",
+                unserved);
     }
 
     /** Returns the number of bad objects. */

@@ -4,7 +4,7 @@ import dev.seedlog.client.ClientSettings;
 import dev.seedlog.client.fetch.FetcherSettings;
 import dev.seedlog.client.group.GroupSettings;
 import dev.seedlog.client.produce.ProducerSettings;
-import dev.seedlog.client.share.ShareSettings;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.sim.workload.client.Workload;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +98,7 @@ final class ClientBuilder {
         return new KafkaConsumer<>(configs, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    KafkaShareConsumer<byte[], byte[]> shareConsumer(ShareSettings settings) {
+    KafkaShareConsumer<byte[], byte[]> shareConsumer(ShareConsumerSettings settings) {
         set("group.id", settings.groupId());
         set("request.timeout.ms", requestTimeoutMs + settings.maxWaitMs());
         set("fetch.max.wait.ms", settings.maxWaitMs());

@@ -19,7 +19,7 @@ final class RealMember extends RealClient implements ReadingProgram {
 
     private final MemberPlan plan;
     private final MemberRecorder member;
-    private @Nullable Subscription subscription;
+    private @Nullable RecordedSubscription subscription;
 
     RealMember(Launcher launcher, Workload workload, MemberPlan plan) {
         super(launcher, workload);
@@ -40,7 +40,7 @@ final class RealMember extends RealClient implements ReadingProgram {
             Interval life = new Interval(random, plan.meanLifeNanos());
             GroupSettings group = plan.group().with(drawOne(random, plan.protocols()));
             try (var consumer = new ClientBuilder(workload, plan.client()).inGroup(group).consumer(plan.settings())) {
-                subscription = new Subscription(consumer, recorder, member, group);
+                subscription = new RecordedSubscription(consumer, recorder, member, group);
                 consumer.subscribe(plan.topics(), subscription);
                 while ((workload.ending() || !life.hasElapsed()) && !subscription.poller().isUnusable()) {
                     subscription.poll();

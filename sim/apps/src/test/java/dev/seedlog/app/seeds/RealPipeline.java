@@ -57,10 +57,10 @@ final class RealPipeline extends RealClient {
     void run(RandomSource random) throws InterruptedException {
         FetcherSettings fetching = plan.settings().fetching();
         while (true) {
-            try (var transactions = new Transactions(workload, plan, plan.settings().sending());
+            try (var transactions = new RecordedTransactions(workload, plan, plan.settings().sending());
                     var consumer = new ClientBuilder(workload, plan.client()).inGroup(group).consumer(fetching)) {
                 history = transactions.history();
-                Subscription subscription = new Subscription(consumer, recorder, member, group);
+                RecordedSubscription subscription = new RecordedSubscription(consumer, recorder, member, group);
                 consumer.subscribe(List.of(plan.input()), subscription);
                 Poller poller = subscription.poller();
                 while (!transactions.isStopped() && !poller.isUnusable()) {
@@ -79,7 +79,7 @@ final class RealPipeline extends RealClient {
     }
 
     private void transform(ConsumerRecords<byte[], byte[]> records, KafkaConsumer<byte[], byte[]> consumer,
-            Poller poller, Transactions transactions) throws InterruptedException {
+            Poller poller, RecordedTransactions transactions) throws InterruptedException {
         List<ProducerBatch> outputs = new ArrayList<>();
         records.forEach(record -> outputs.add(derive(transactions.nextValue(), RecordBytes.decode(record.value()))));
         Map<TopicPartition, OffsetAndMetadata> offsets = new LinkedHashMap<>();

@@ -24,7 +24,7 @@ final class RealWriter extends RealClient {
         WriterDraw draw = new WriterDraw(workload, plan, random);
         Interval pause = new Interval(random, plan.meanPauseNanos());
         while (!workload.ending()) {
-            try (var transactions = new Transactions(workload, plan, plan.sending())) {
+            try (var transactions = new RecordedTransactions(workload, plan, plan.sending())) {
                 history = transactions.history();
                 while (!transactions.isStopped() && !workload.ending()) {
                     write(transactions, draw);
@@ -35,7 +35,7 @@ final class RealWriter extends RealClient {
         }
     }
 
-    private void write(Transactions transactions, WriterDraw draw) throws InterruptedException {
+    private void write(RecordedTransactions transactions, WriterDraw draw) throws InterruptedException {
         transactions.run(draw.batches(workload.topic(plan.topic()).partitions(), transactions::nextValue, 0), () -> {
             TimeUnit.NANOSECONDS.sleep(draw.openNanos());
             // An abort discards the records that were not sent yet.

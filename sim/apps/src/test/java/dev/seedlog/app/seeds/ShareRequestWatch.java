@@ -4,8 +4,8 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.share.AssignedPartition;
-import dev.seedlog.client.share.ShareRequest;
-import dev.seedlog.client.share.ShareRequest.Range;
+import dev.seedlog.client.share.ClientShareRequest;
+import dev.seedlog.client.share.ClientShareRequest.Range;
 import dev.seedlog.record.BatchCursor;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.sim.oracle.AcknowledgedRange;
@@ -46,7 +46,7 @@ final class ShareRequestWatch implements ConnectionWatch {
     private final ShareRecorder recording;
     private final WireTap tap;
     /** The last request on each connection. */
-    private final Map<Long, ShareRequest> requests = new HashMap<>();
+    private final Map<Long, ClientShareRequest> requests = new HashMap<>();
     /** All partitions that fetches have named. A later one may acquire records from any of them. */
     private final SortedSet<AssignedPartition> named = new TreeSet<>();
     private long connection;
@@ -89,15 +89,16 @@ final class ShareRequestWatch implements ConnectionWatch {
                 .computeIfAbsent(partition(each.topicId(), each.partition()), unseen -> new ArrayList<>())
                 .add(each.range()));
         List<AssignedPartition> fetched = maxRecords == 0 ? List.of() : List.copyOf(named);
-        ShareRequest before = requests.get(connection);
+        ClientShareRequest before = requests.get(connection);
         int session = before == null || epoch == OPEN_EPOCH ? sessions++ : before.session();
-        ShareRequest request = new ShareRequest(ShareRecorder.UNKNOWN_BROKER, session, fetched, maxRecords, acks);
+        ClientShareRequest request =
+                new ClientShareRequest(ShareRecorder.UNKNOWN_BROKER, session, fetched, maxRecords, acks);
         requests.put(connection, request);
         recording.sent(memberId, request);
     }
 
     private void onResponse(ShareFetchResponse response) {
-        ShareRequest request = requests.get(connection);
+        ClientShareRequest request = requests.get(connection);
         response.responses().forEach(topic -> topic.partitions().forEach(each -> {
             AssignedPartition partition = partition(topic.topicId(), each.partitionIndex());
             recording.acknowledged(request, partition, ErrorCode.forCode(each.acknowledgeErrorCode()));
@@ -127,7 +128,7 @@ final class ShareRequestWatch implements ConnectionWatch {
     }
 
     private void onResponse(ShareAcknowledgeResponse response) {
-        ShareRequest request = requests.get(connection);
+        ClientShareRequest request = requests.get(connection);
         response.responses().forEach(topic -> topic.partitions().forEach(each -> recording.acknowledged(request,
                 partition(topic.topicId(), each.partitionIndex()), ErrorCode.forCode(each.errorCode()))));
         recording.completed(request, ErrorCode.forCode(response.errorCode()));

@@ -72,7 +72,7 @@ final class ProxiedConnection {
     }
 
     /** Reads new bytes, and passes on those that are due. */
-    void advance(ByteBuffer buffer, Link link, long nowNanos) {
+    void advance(ByteBuffer buffer, ProxyLink link, long nowNanos) {
         if (closed) {
             return;
         }
@@ -111,7 +111,7 @@ final class ProxiedConnection {
         }
     }
 
-    private boolean connect(Link link) throws IOException {
+    private boolean connect(ProxyLink link) throws IOException {
         if (party == Parties.ALL) {
             if (requests.ended()) {
                 reset();
@@ -135,7 +135,7 @@ final class ProxiedConnection {
     }
 
     /** The time when bytes are due next. */
-    long dueNanos(Link link) {
+    long dueNanos(ProxyLink link) {
         if (closed || deaf || !far.isConnected()) {
             return Long.MAX_VALUE;
         }

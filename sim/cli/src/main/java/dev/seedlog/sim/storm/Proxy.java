@@ -107,7 +107,7 @@ final class Proxy implements Closeable {
     }
 
     private final Parties parties;
-    private final Link[][] links;
+    private final ProxyLink[][] links;
     private final Selector selector;
     private final List<Door> doors = new ArrayList<>();
     private final List<ProxiedConnection> connections = new ArrayList<>();
@@ -120,9 +120,9 @@ final class Proxy implements Closeable {
     Proxy(Parties parties) throws IOException {
         this.parties = parties;
         this.selector = Selector.open();
-        this.links = new Link[parties.count()][parties.nodes() + 1];
-        for (Link[] each : links) {
-            Arrays.fill(each, Link.CLEAR);
+        this.links = new ProxyLink[parties.count()][parties.nodes() + 1];
+        for (ProxyLink[] each : links) {
+            Arrays.fill(each, ProxyLink.CLEAR);
         }
     }
 
@@ -169,7 +169,7 @@ final class Proxy implements Closeable {
     }
 
     /** Sets the state of connections from a party to a node. */
-    void link(int party, int node, Link link) {
+    void link(int party, int node, ProxyLink link) {
         ask(() -> links[party][node] = link);
     }
 
@@ -226,8 +226,8 @@ final class Proxy implements Closeable {
     }
 
     /** Connections of unknown parties have no faults. */
-    private Link link(ProxiedConnection connection) {
-        return connection.party() == Parties.ALL ? Link.CLEAR : links[connection.party()][connection.node()];
+    private ProxyLink link(ProxiedConnection connection) {
+        return connection.party() == Parties.ALL ? ProxyLink.CLEAR : links[connection.party()][connection.node()];
     }
 
     private long waitMillis() {

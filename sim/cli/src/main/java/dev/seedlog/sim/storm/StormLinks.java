@@ -15,13 +15,13 @@ final class StormLinks {
      * @param toNode the state of connections to the node
      * @param fromNode the state of connections from the node to other nodes
      */
-    record Rule(int node, List<Integer> parties, Link toNode, Link fromNode) {
+    record Rule(int node, List<Integer> parties, ProxyLink toNode, ProxyLink fromNode) {
 
         private boolean concerns(int party, int to) {
             return to == node && parties.contains(party) || party == node && parties.contains(to);
         }
 
-        private Link link(int to) {
+        private ProxyLink link(int to) {
             return to == node ? toNode : fromNode;
         }
     }
@@ -37,14 +37,14 @@ final class StormLinks {
 
     /** The link state of a planned fault, or null if it does not affect links. */
     @Nullable Rule rule(PlannedFault planned) {
-        Link blocked = new Link(false, false, 0);
-        Link late = new Link(true, true, planned.amount() * 1_000_000L);
+        ProxyLink blocked = new ProxyLink(false, false, 0);
+        ProxyLink late = new ProxyLink(true, true, planned.amount() * 1_000_000L);
         return switch (planned.fault()) {
             case PARTITION -> new Rule(planned.node(), otherNodes(planned), blocked, blocked);
             // A node sends its own requests and the responses to others.
-            case ONE_WAY_PARTITION -> new Rule(planned.node(), otherNodes(planned), new Link(true, false, 0),
-                    new Link(false, true, 0));
-            case CLIENT_PARTITION -> new Rule(planned.node(), List.of(planned.peer()), blocked, Link.CLEAR);
+            case ONE_WAY_PARTITION -> new Rule(planned.node(), otherNodes(planned), new ProxyLink(true, false, 0),
+                    new ProxyLink(false, true, 0));
+            case CLIENT_PARTITION -> new Rule(planned.node(), List.of(planned.peer()), blocked, ProxyLink.CLEAR);
             case SLOW_LINK -> new Rule(planned.node(), all(planned), late, late);
             default -> null;
         };
@@ -88,12 +88,12 @@ final class StormLinks {
     }
 
     /** The state of connections from a party to a node with all active faults. */
-    Link link(int party, int to) {
-        Link link = Link.CLEAR;
+    ProxyLink link(int party, int to) {
+        ProxyLink link = ProxyLink.CLEAR;
         for (Rule rule : rules) {
             if (rule.concerns(party, to)) {
-                Link worse = rule.link(to);
-                link = new Link(link.requests() && worse.requests(), link.responses() && worse.responses(),
+                ProxyLink worse = rule.link(to);
+                link = new ProxyLink(link.requests() && worse.requests(), link.responses() && worse.responses(),
                         link.delayNanos() + worse.delayNanos());
             }
         }

@@ -125,12 +125,12 @@ class ProxyTest {
     @Test
     void bytesOfABlockedDirectionArriveWhenItIsOpenAgain() throws IOException {
         try (Both node = new Both("broker-3-fetcher"); Both other = new Both("raft-client-1")) {
-            proxy.link(3, NODE, new Link(false, true, 0));
+            proxy.link(3, NODE, new ProxyLink(false, true, 0));
             node.back(1);
             new DataOutputStream(node.near.getOutputStream()).writeInt(5);
             assertSilent(node.far);
             other.there(6);
-            proxy.link(3, NODE, Link.CLEAR);
+            proxy.link(3, NODE, ProxyLink.CLEAR);
             assertEquals(5, new DataInputStream(node.far.getInputStream()).readInt());
         }
     }
@@ -144,10 +144,10 @@ class ProxyTest {
     @Test
     void aBlockedLinkDelaysTheEndOfAConnection() throws IOException {
         try (Both both = new Both("node-1-lifecycle")) {
-            proxy.link(1, NODE, new Link(false, false, 0));
+            proxy.link(1, NODE, new ProxyLink(false, false, 0));
             both.near.close();
             assertSilent(both.far);
-            proxy.link(1, NODE, Link.CLEAR);
+            proxy.link(1, NODE, ProxyLink.CLEAR);
             assertEquals(-1, endOf(both.far));
         }
     }
@@ -155,7 +155,7 @@ class ProxyTest {
     @Test
     void bytesArriveLaterOverASlowLink() throws IOException {
         try (Both both = new Both("raft-client-3")) {
-            proxy.link(3, NODE, new Link(true, true, SHORT_MS * 1_000_000L));
+            proxy.link(3, NODE, new ProxyLink(true, true, SHORT_MS * 1_000_000L));
             both.there(0);
             long before = System.nanoTime();
             both.there(1);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class StormLinksTest {
 
-    private static final Link BLOCKED = new Link(false, false, 0);
+    private static final ProxyLink BLOCKED = new ProxyLink(false, false, 0);
 
     private final Parties parties = new Parties(3);
     private Proxy proxy;
@@ -40,37 +40,37 @@ class StormLinksTest {
             assertEquals(BLOCKED, links.link(2, other));
             assertEquals(BLOCKED, links.link(other, 2));
         }
-        assertEquals(Link.CLEAR, links.link(1, 3));
-        assertEquals(Link.CLEAR, links.link(Parties.SOME_CLIENTS, 2));
+        assertEquals(ProxyLink.CLEAR, links.link(1, 3));
+        assertEquals(ProxyLink.CLEAR, links.link(Parties.SOME_CLIENTS, 2));
         links.remove(rule);
-        assertEquals(Link.CLEAR, links.link(2, 1));
+        assertEquals(ProxyLink.CLEAR, links.link(2, 1));
     }
 
     @Test
     void aOneWayPartitionBlocksOnlyTheNodesOutput() {
         add(StormFault.ONE_WAY_PARTITION, 2, 3);
-        assertEquals(new Link(false, true, 0), links.link(2, 3));
-        assertEquals(new Link(true, false, 0), links.link(3, 2));
-        assertEquals(Link.CLEAR, links.link(1, 2));
+        assertEquals(new ProxyLink(false, true, 0), links.link(2, 3));
+        assertEquals(new ProxyLink(true, false, 0), links.link(3, 2));
+        assertEquals(ProxyLink.CLEAR, links.link(1, 2));
     }
 
     @Test
     void separatesHalfOfTheClientsFromANode() {
         add(StormFault.CLIENT_PARTITION, 1, parties.otherClients());
         assertEquals(BLOCKED, links.link(parties.otherClients(), 1));
-        assertEquals(Link.CLEAR, links.link(Parties.SOME_CLIENTS, 1));
-        assertEquals(Link.CLEAR, links.link(2, 1));
+        assertEquals(ProxyLink.CLEAR, links.link(Parties.SOME_CLIENTS, 1));
+        assertEquals(ProxyLink.CLEAR, links.link(2, 1));
     }
 
     @Test
     void overlappingFaultsEndIndependently() {
         StormLinks.Rule slow = add(StormFault.SLOW_LINK, 1, Parties.ALL);
         StormLinks.Rule parted = add(StormFault.PARTITION, 3, 1);
-        assertEquals(new Link(false, false, 20_000_000), links.link(3, 1));
+        assertEquals(new ProxyLink(false, false, 20_000_000), links.link(3, 1));
         links.remove(parted);
-        assertEquals(new Link(true, true, 20_000_000), links.link(3, 1));
-        assertEquals(new Link(true, true, 20_000_000), links.link(Parties.SOME_CLIENTS, 1));
+        assertEquals(new ProxyLink(true, true, 20_000_000), links.link(3, 1));
+        assertEquals(new ProxyLink(true, true, 20_000_000), links.link(Parties.SOME_CLIENTS, 1));
         links.remove(slow);
-        assertEquals(Link.CLEAR, links.link(3, 1));
+        assertEquals(ProxyLink.CLEAR, links.link(3, 1));
     }
 }

@@ -31,7 +31,7 @@ public final class Workload {
     private boolean ending;
     private long nextNumber;
 
-    /** The codecs are those of its clients. */
+    /** The codecs are those of the workload's clients. */
     public Workload(List<HostPort> bootstrap, WorkloadPlan plan, Recorder recorder, CodecInstances codecs) {
         this.bootstrap = List.copyOf(bootstrap);
         this.plan = plan;

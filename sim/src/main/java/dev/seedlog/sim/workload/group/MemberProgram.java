@@ -8,13 +8,13 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.fetch.FetchListener;
+import dev.seedlog.client.group.ClientMemberState;
 import dev.seedlog.client.group.CommitListener;
 import dev.seedlog.client.group.GroupConsumer;
 import dev.seedlog.client.group.GroupGeneration;
 import dev.seedlog.client.group.GroupListener;
 import dev.seedlog.client.group.GroupProtocol;
 import dev.seedlog.client.group.GroupSettings;
-import dev.seedlog.client.group.MemberState;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
@@ -60,7 +60,7 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
 
     @Override
     public boolean stable() {
-        return shard != null && shard.member != null && shard.member.state() == MemberState.STABLE;
+        return shard != null && shard.member != null && shard.member.state() == ClientMemberState.STABLE;
     }
 
     private SortedSet<TopicPartition> owned() {
@@ -187,7 +187,8 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
 
         private void die() {
             commit.stop();
-            if (requireMember().state() == MemberState.STOPPED || requireMember().state() == MemberState.LEAVING) {
+            if (requireMember().state() == ClientMemberState.STOPPED
+                    || requireMember().state() == ClientMemberState.LEAVING) {
                 again();
             } else if (workload().ending()) {
                 start(commit, plan.meanCommitNanos());

@@ -1,9 +1,9 @@
 package dev.seedlog.sim.workload.group;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.client.group.ClientMemberState;
 import dev.seedlog.client.group.GroupConsumer;
 import dev.seedlog.client.group.GroupSettings;
-import dev.seedlog.client.group.MemberState;
 import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
@@ -52,7 +52,7 @@ final class Subscriber {
 
     private void tick() {
         int meanMs = (int) (plan.behavior().meanSubscriptionNanos() / Nanos.ofMillis(1));
-        if (workload.ending() && consumer.state() == MemberState.STABLE) {
+        if (workload.ending() && consumer.state() == ClientMemberState.STABLE) {
             subscribe(plan.topics());
             return;
         }

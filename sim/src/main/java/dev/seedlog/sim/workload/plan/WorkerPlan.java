@@ -1,7 +1,7 @@
 package dev.seedlog.sim.workload.plan;
 
 import dev.seedlog.client.ClientSettings;
-import dev.seedlog.client.share.ShareSettings;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import java.util.List;
 
 /**
@@ -15,7 +15,7 @@ import java.util.List;
  * @param failPercent the share of records that it releases, rejects or renews, each
  * @param stallPercent the share of rounds before which it does nothing until its locks expire
  */
-public record WorkerPlan(ClientSettings client, ShareSettings settings, List<String> topics, long meanLifeNanos,
+public record WorkerPlan(ClientSettings client, ShareConsumerSettings settings, List<String> topics, long meanLifeNanos,
         long meanWorkNanos, int failPercent, int stallPercent) implements ClientPlan {
 
     /** Copies the list. */

@@ -2,10 +2,10 @@ package dev.seedlog.sim.workload.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.share.AcknowledgeType;
 import dev.seedlog.client.share.AssignedPartition;
-import dev.seedlog.client.share.ShareRequest;
-import dev.seedlog.client.share.ShareSettings;
+import dev.seedlog.client.share.ClientAcknowledgeType;
+import dev.seedlog.client.share.ClientShareRequest;
+import dev.seedlog.client.share.ShareConsumerSettings;
 import dev.seedlog.histories.Extras;
 import dev.seedlog.histories.F;
 import dev.seedlog.histories.Invocation;
@@ -32,7 +32,7 @@ public final class ShareRecorder {
     public static final int UNKNOWN_BROKER = -1;
 
     private final Recorder recorder;
-    private final ShareSettings settings;
+    private final ShareConsumerSettings settings;
     private final LaneGroup lanes;
     /** The pending requests, by session. */
     private final Map<Integer, Pending> pending = new TreeMap<>();
@@ -44,7 +44,7 @@ public final class ShareRecorder {
     private record Pending(String memberId, @Nullable Invocation fetch, Map<AssignedPartition, Invocation> acks) {
     }
 
-    public ShareRecorder(Recorder recorder, ShareSettings settings) {
+    public ShareRecorder(Recorder recorder, ShareConsumerSettings settings) {
         this.recorder = recorder;
         this.settings = settings;
         this.lanes = recorder.history().laneGroup();
@@ -62,7 +62,7 @@ public final class ShareRecorder {
         delivered.clear();
     }
 
-    public void sent(String memberId, ShareRequest request) {
+    public void sent(String memberId, ClientShareRequest request) {
         recorder.shares().refresh();
         Extras session = Extras.of(Extras.SESSION, request.session());
         Extras where = request.brokerId() == UNKNOWN_BROKER ? session : session.with(Extras.BROKER, request.brokerId());
@@ -79,9 +79,9 @@ public final class ShareRecorder {
         pending.put(request.session(), new Pending(memberId, fetch, acks));
     }
 
-    private List<ShareValue.Ack> acks(AssignedPartition partition, List<ShareRequest.Range> ranges) {
+    private List<ShareValue.Ack> acks(AssignedPartition partition, List<ClientShareRequest.Range> ranges) {
         NavigableSet<Long> offsets = delivered.getOrDefault(partition, new TreeSet<>());
-        return ranges.stream().filter(range -> range.type() != AcknowledgeType.GAP)
+        return ranges.stream().filter(range -> range.type() != ClientAcknowledgeType.GAP)
                 .flatMap(range -> offsets.subSet(range.firstOffset(), true, range.lastOffset(), true).stream()
                         .map(offset -> new ShareValue.Ack(offset, ShareValue.AckType.valueOf(range.type().name()))))
                 .toList();
@@ -92,7 +92,7 @@ public final class ShareRecorder {
         return lanes.invoke(F.SHARE_FETCH, new OpValue.Membership(settings.groupId(), memberId, -1, keys), extras);
     }
 
-    public void acknowledged(ShareRequest request, AssignedPartition partition, ErrorCode error) {
+    public void acknowledged(ClientShareRequest request, AssignedPartition partition, ErrorCode error) {
         Invocation ack = requireNonNull(pending.get(request.session())).acks.remove(partition);
         if (ack != null) {
             complete(ack, ack.invoked().value(), error);
@@ -116,7 +116,7 @@ public final class ShareRecorder {
     }
 
     /** A request has ended. Its error also applies to the acknowledgements without a result. */
-    public void completed(ShareRequest request, ErrorCode error) {
+    public void completed(ClientShareRequest request, ErrorCode error) {
         Pending done = requireNonNull(pending.remove(request.session()));
         done.acks.values().forEach(ack -> complete(ack, ack.invoked().value(),
                 error == ErrorCode.NONE ? ErrorCode.UNKNOWN_SERVER_ERROR : error));
@@ -130,7 +130,7 @@ public final class ShareRecorder {
         Extras why = Extras.of(Extras.ERROR, RegisterOp.keyword(error));
         if (error == ErrorCode.NONE) {
             open.ok(result);
-        } else if (ShareRequest.isRejection(error)) {
+        } else if (ClientShareRequest.isRejection(error)) {
             open.fail(why);
         } else {
             open.info(why);

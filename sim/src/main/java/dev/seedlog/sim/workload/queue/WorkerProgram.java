@@ -2,12 +2,12 @@ package dev.seedlog.sim.workload.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.seedlog.client.share.AcknowledgeType;
 import dev.seedlog.client.share.AcquiredRecord;
 import dev.seedlog.client.share.AssignedPartition;
+import dev.seedlog.client.share.ClientAcknowledgeType;
+import dev.seedlog.client.share.ClientShareRequest;
 import dev.seedlog.client.share.ShareConsumer;
 import dev.seedlog.client.share.ShareListener;
-import dev.seedlog.client.share.ShareRequest;
 import dev.seedlog.env.NodeControl;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.ShardProgram;
@@ -140,8 +140,8 @@ public final class WorkerProgram implements KillableProgram {
                 if (!workload.ending() && habits.random().nextInt(100) < UNFINISHED_PERCENT) {
                     return false;
                 }
-                AcknowledgeType type = AcknowledgeType.valueOf(habits.decide(job.value).name());
-                return !job.record.acknowledge(type) || type != AcknowledgeType.RENEW;
+                ClientAcknowledgeType type = ClientAcknowledgeType.valueOf(habits.decide(job.value).name());
+                return !job.record.acknowledge(type) || type != ClientAcknowledgeType.RENEW;
             });
             scheduleRound();
         }
@@ -153,12 +153,12 @@ public final class WorkerProgram implements KillableProgram {
         }
 
         @Override
-        public void onSent(ShareRequest request) {
+        public void onSent(ClientShareRequest request) {
             recording.sent(requireNonNull(consumer).memberId(), request);
         }
 
         @Override
-        public void onAcknowledged(ShareRequest request, AssignedPartition partition, ErrorCode error) {
+        public void onAcknowledged(ClientShareRequest request, AssignedPartition partition, ErrorCode error) {
             recording.acknowledged(request, partition, error);
             check(error, "an acknowledgement");
         }
@@ -171,7 +171,7 @@ public final class WorkerProgram implements KillableProgram {
         }
 
         @Override
-        public void onCompleted(ShareRequest request, ErrorCode error) {
+        public void onCompleted(ClientShareRequest request, ErrorCode error) {
             recording.completed(request, error);
             check(error, "a request");
         }

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.LateInit;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.ClientChannel;
+import dev.seedlog.client.group.ClientMemberState;
 import dev.seedlog.client.group.CommitListener;
 import dev.seedlog.client.group.GroupGeneration;
-import dev.seedlog.client.group.MemberState;
 import dev.seedlog.client.produce.ProducerBatch;
 import dev.seedlog.client.produce.ProducerSession;
 import dev.seedlog.client.txn.ConsumeTransformProduce;
@@ -158,7 +158,7 @@ public final class PipelineProgram implements KillableProgram {
             recorder().partitions().stream().filter(partition -> partition.topic().equals(plan.input())
                     && partition.partition() >= cluster().view().partitionCount(plan.input())).forEach(behind::add);
             boolean done = pipeline.state() == TransactionalProducerState.READY && !pipeline.hasInput()
-                    && pipeline.consumer().state() == MemberState.STABLE && behind.isEmpty();
+                    && pipeline.consumer().state() == ClientMemberState.STABLE && behind.isEmpty();
             return done ? null : plan.client().clientId() + " is a member in state " + pipeline.consumer().state()
                     + " and a producer in state " + pipeline.state() + ", and has not consumed " + behind;
         }

@@ -9,7 +9,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.wire.Damage;
 import dev.seedlog.specs.wire.SampleRequests;
@@ -68,7 +68,7 @@ class FuzzedRequestsTest extends SingleNodeTest {
 
     @Override
     protected void configure(SimulatedCluster.Builder builder) {
-        SaslListeners.addTo(builder)
+        SingleNodeSaslListeners.addTo(builder)
                 .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
                 .config("listener.name.clients.plain.sasl.jaas.config",
                         "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=x user_alice=x;")

@@ -10,7 +10,7 @@ import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
-import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.specs.broker.TransactionalId;
 import dev.seedlog.wire.Api;
@@ -72,7 +72,7 @@ class AclTest extends SingleNodeTest {
 
     @Override
     protected void configure(SimulatedCluster.Builder builder) {
-        SaslListeners.addTo(builder)
+        SingleNodeSaslListeners.addTo(builder)
                 .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN")
                 .config("listener.name.clients.plain.sasl.jaas.config",
                         "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=x user_alice=x;");

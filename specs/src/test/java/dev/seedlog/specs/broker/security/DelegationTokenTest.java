@@ -8,7 +8,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.DataPath;
-import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -57,7 +57,7 @@ class DelegationTokenTest extends SingleNodeTest {
 
     @Override
     protected void configure(SimulatedCluster.Builder builder) {
-        SaslListeners.addTo(builder)
+        SingleNodeSaslListeners.addTo(builder)
                 .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
                 .config("listener.name.clients.plain.sasl.jaas.config", "org.apache.kafka.common.security.plain"
                         + ".PlainLoginModule required user_admin=x user_alice=x user_bob=x user_carol=x;")

@@ -10,7 +10,7 @@ import dev.seedlog.metadata.ConfigResource;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
 import dev.seedlog.specs.broker.OnOneAndThreeShards;
-import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -38,7 +38,7 @@ class DynamicLoginsTest extends SingleNodeTest {
 
     @Override
     protected void configure(SimulatedCluster.Builder builder) {
-        SaslListeners.addTo(builder).config(MECHANISMS, "PLAIN")
+        SingleNodeSaslListeners.addTo(builder).config(MECHANISMS, "PLAIN")
                 .config(USERS, MODULE + "username=admin password=admin user_admin=admin user_alice=old;");
     }
 

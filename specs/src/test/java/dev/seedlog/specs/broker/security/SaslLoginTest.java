@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seedlog.base.BufferSlice;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.WireClient;
-import dev.seedlog.specs.broker.SaslListeners;
+import dev.seedlog.specs.broker.SingleNodeSaslListeners;
 import dev.seedlog.specs.broker.SingleNodeTest;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
@@ -39,7 +39,7 @@ class SaslLoginTest extends SingleNodeTest {
 
     @Override
     protected void configure(SimulatedCluster.Builder builder) {
-        SaslListeners.addTo(builder)
+        SingleNodeSaslListeners.addTo(builder)
                 .config("listener.name.clients.sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
                 .config(USERS, MODULE + "user_alice=\"secret\" user_bob=\"other\";");
     }

@@ -1,0 +1,75 @@
+package dev.seedlog.base.config;
+
+/** The limits of a tiered topic's local log. Each lies within a total limit, and bounds a copy lag (KIP-405). */
+public enum LocalRetentionLimits {
+    /** {@code local.retention.ms}. */
+    TIME(TopicConfigKeys.LOCAL_RETENTION_MS, TopicConfigKeys.RETENTION_MS, TopicConfigKeys.REMOTE_COPY_LAG_MS),
+    /** {@code local.retention.bytes}. */
+    SIZE(TopicConfigKeys.LOCAL_RETENTION_BYTES, TopicConfigKeys.RETENTION_BYTES, TopicConfigKeys.REMOTE_COPY_LAG_BYTES);
+
+    private static final long SAME_AS_TOTAL = -2;
+    private static final long SAME_AS_LOCAL = -1;
+
+    private final ConfigKey local;
+    private final ConfigKey total;
+    private final ConfigKey lag;
+
+    LocalRetentionLimits(ConfigKey local, ConfigKey total, ConfigKey lag) {
+        this.local = local;
+        this.total = total;
+        this.lag = lag;
+    }
+
+    /** The limit of the local log; negative for none. */
+    public long limit(TopicConfig config) {
+        long limit = config.getLong(local);
+        return limit == SAME_AS_TOTAL ? config.getLong(total) : limit;
+    }
+
+    /** The lag after which a closed segment is uploaded; negative if this lag never causes an upload (KIP-1241). */
+    public long copyLag(TopicConfig config) {
+        long value = config.getLong(lag);
+        return value == SAME_AS_LOCAL ? limit(config) : value;
+    }
+
+    /**
+     * Checks the limits of a tiered topic.
+     *
+     * @throws ConfigException if a local limit exceeds the total one, or differs from it although nothing is uploaded
+     */
+    public static void checkTopic(TopicConfig topic) {
+        for (LocalRetentionLimits each : values()) {
+            each.requireWithinTotal(topic, "");
+            if (topic.getBoolean(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE)
+                    && each.limit(topic) != topic.getLong(each.total)) {
+                throw new ConfigException(TopicConfigKeys.REMOTE_LOG_COPY_DISABLE + "=true keeps new records on the"
+                        + " disk until they expire; set " + each.local + " to -2, or to " + each.total + "="
+                        + topic.getLong(each.total));
+            }
+        }
+    }
+
+    /**
+     * Checks the limits in a broker's defaults for topics.
+     *
+     * @throws ConfigException if a local limit exceeds the total one
+     */
+    public static void checkDefaults(TopicConfig defaults) {
+        for (LocalRetentionLimits each : values()) {
+            each.requireWithinTotal(defaults, "log.");
+        }
+    }
+
+    private void requireWithinTotal(TopicConfig config, String keyPrefix) {
+        long limit = limit(config);
+        if (limit >= 0 && copyLag(config) > limit) {
+            throw new ConfigException(keyPrefix + lag + "=" + copyLag(config) + " exceeds the local retention of "
+                    + limit + "; lower it, or set it to -1 for the same value");
+        }
+        long max = config.getLong(total);
+        if (max >= 0 && (limit < 0 || limit > max)) {
+            throw new ConfigException(keyPrefix + local + "=" + limit + (limit < 0 ? " (no limit)" : "") + " exceeds "
+                    + keyPrefix + total + "=" + max + "; lower it, or set it to -2 for the same value");
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.seedlog.client.group;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.seedlog.base.TopicPartition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Assigns to each subscriber a range of consecutive partitions of each topic. The first subscribers get one more if the
+ * division has a remainder.
+ */
+final class ClientRangeAssignor implements GroupAssignor {
+
+    @Override
+    public Map<String, List<TopicPartition>> assign(Map<String, Integer> partitionCounts,
+            SortedMap<String, ConsumerProtocol.Subscription> members) {
+        Map<String, List<TopicPartition>> assigned = new TreeMap<>();
+        members.keySet().forEach(member -> assigned.put(member, new ArrayList<>()));
+        partitionCounts.forEach((topic, partitions) -> {
+            List<String> subscribers = new ArrayList<>();
+            members.forEach((member, subscription) -> {
+                if (subscription.topics().contains(topic)) {
+                    subscribers.add(member);
+                }
+            });
+            int next = 0;
+            for (int i = 0; i < subscribers.size(); i++) {
+                int more = i < partitions % subscribers.size() ? 1 : 0;
+                int end = next + partitions / subscribers.size() + more;
+                while (next < end) {
+                    requireNonNull(assigned.get(subscribers.get(i))).add(new TopicPartition(topic, next++));
+                }
+            }
+        });
+        return assigned;
+    }
+}

@@ -1,0 +1,14 @@
+package dev.seedlog.client.share;
+
+/**
+ * The settings of a share consumer. The group's settings on the broker decide on locks, isolation and the first offset.
+ *
+ * @param maxRecords the records to acquire from one broker at a time ({@code max.poll.records})
+ * @param isRecordLimit whether that limit is strict, or may be exceeded up to the end of a batch ({@code
+ *        share.acquire.mode}, KIP-1206)
+ * @param maxWaitMs the longest time that a broker waits for records ({@code fetch.max.wait.ms})
+ * @param maxBytes the size limit of a response ({@code fetch.max.bytes})
+ */
+public record ShareConsumerSettings(String groupId, int maxRecords, boolean isRecordLimit, int maxWaitMs,
+        int maxBytes) {
+}

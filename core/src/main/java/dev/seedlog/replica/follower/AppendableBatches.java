@@ -1,0 +1,89 @@
+package dev.seedlog.replica.follower;
+
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.record.BatchCursor;
+import dev.seedlog.record.OldMessages;
+import dev.seedlog.record.RecordBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The prefix of a fetch response that a follower may append.
+ *
+ * <p>The checksum of a batch covers neither its base offset nor its leader epoch. The leader checks both for the first
+ * batch only, and sends the rest of the file region unread. So the follower accepts a later batch only if it plainly
+ * continues the one before. Otherwise the prefix ends, and the doubtful batch is the first one of the next fetch.
+ *
+ * <table>
+ * <caption>The first row that applies decides on a batch</caption>
+ * <tr><th>the batch</th><th>as the first one</th><th>as a later one</th></tr>
+ * <tr><td>has a later epoch than the followed one</td><td>ends the prefix</td><td>ends the prefix</td></tr>
+ * <tr><td>has another epoch than the one before</td><td></td><td>ends the prefix</td></tr>
+ * <tr><td>is damaged, or overlaps the one before</td><td>rejects the response</td><td>rejects the response</td></tr>
+ * <tr><td>follows a gap without a reason</td><td>rejects the response</td><td>ends the prefix</td></tr>
+ * <tr><td>otherwise</td><td>is accepted</td><td>is accepted</td></tr>
+ * </table>
+ *
+ * <p>For example, a flipped bit turns the base offsets 10, 12, 14 into 10, 12, 30. The follower appends two batches and
+ * fetches at 14. The leader then reads that header, and finds its damage.
+ *
+ * @param lengthBytes the size of the accepted batches; 0 if there is none
+ * @param gapsBelow the end of the last gap before an accepted batch; 0 if there is none
+ * @param problem the reason why the whole response is rejected; otherwise null
+ */
+record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String problem) {
+
+    /** Kafka accepts batches without a leader epoch. The log rejects one that follows a batch with an epoch. */
+    private static final int NO_EPOCH = -1;
+
+    /**
+     * Checks the records of a response. The first batch may begin before the fetch offset.
+     *
+     * @param leaderGapsBelow the offset below which the leader's log has gaps for a reason
+     * @param cursor any cursor; the caller lends it to save an allocation
+     */
+    static AppendableBatches check(BufferSlice records, long fetchOffset, int leaderEpoch, long leaderGapsBelow,
+            BatchCursor cursor) {
+        int lengthBytes = 0;
+        long end = fetchOffset;
+        long gapsBelow = 0;
+        int epoch = NO_EPOCH;
+        BatchCursor.Step step = cursor.wrap(records.buffer(), records.offset(), records.lengthBytes()).next();
+        for (; step == BatchCursor.Step.BATCH; step = cursor.next()) {
+            RecordBatch batch = cursor.batch();
+            boolean isFirst = lengthBytes == 0;
+            // With a later epoch, the leader has been replaced and follows another broker already.
+            if (batch.partitionLeaderEpoch() > leaderEpoch || !isFirst && batch.partitionLeaderEpoch() != epoch) {
+                break;
+            }
+            if (isDamaged(batch, isFirst ? 0 : end)) {
+                return rejected("the batch at " + batch.baseOffset() + " is damaged");
+            }
+            if (batch.baseOffset() > Math.max(end, leaderGapsBelow)) {
+                if (isFirst) {
+                    return rejected("it has no offsets from " + end + " to before " + batch.baseOffset());
+                }
+                break;
+            }
+            gapsBelow = batch.baseOffset() > end ? batch.baseOffset() : gapsBelow;
+            epoch = batch.partitionLeaderEpoch();
+            end = batch.nextOffset();
+            lengthBytes += batch.sizeBytes();
+        }
+        if (step != BatchCursor.Step.CORRUPT) {
+            return new AppendableBatches(lengthBytes, gapsBelow, null);
+        }
+        return rejected(OldMessages.isAtStartOf(records.slice(lengthBytes, records.lengthBytes() - lengthBytes))
+                ? "those at offset " + end + " have message format 0 or 1, which Seedlog does not read. They are"
+                        + " intact, so keep this partition on Kafka's brokers. " + OldMessages.REMEDY
+                : cursor.problem());
+    }
+
+    private static boolean isDamaged(RecordBatch batch, long minBaseOffset) {
+        return !batch.isCrcValid() || batch.baseOffset() < minBaseOffset || batch.lastOffsetDelta() < 0
+                || batch.recordCount() < 0 || batch.partitionLeaderEpoch() < NO_EPOCH;
+    }
+
+    private static AppendableBatches rejected(String problem) {
+        return new AppendableBatches(0, 0, problem);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.seedlog.histories;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A violation of a guarantee.
+ *
+ * @param anomaly its name, which is Jepsen's if there is one
+ * @param key the affected partition or register, or {@link #NO_KEY}
+ * @param what a description in one sentence
+ * @param operations the indexes of the entries that show it, sorted
+ * @param order the longest valid order of a register that is not linearizable; null for other anomalies
+ */
+public record HistoryViolation(String anomaly, int key, String what, List<Long> operations,
+        @Nullable ValidOrder order) {
+
+    /** No single key is affected. */
+    public static final int NO_KEY = -1;
+
+    /** Sorts the indexes and removes duplicates. */
+    public HistoryViolation {
+        operations = operations.stream().filter(index -> index >= 0 && index < Long.MAX_VALUE).sorted().distinct()
+                .toList();
+    }
+
+    /** The index of the last entry that shows it, or -1. */
+    public long shownAt() {
+        return operations.isEmpty() ? -1 : operations.get(operations.size() - 1);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.seedlog.histories.share;
+
+import dev.seedlog.histories.ShareValue;
+import dev.seedlog.histories.ShareValue.AckType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** The operations of one group on one partition. Lists are in the order of completion. Failed ones are left out. */
+final class SharePartitionHistory {
+
+    final ShareValue.Profile profile;
+    final TreeMap<Long, RecordLife> records = new TreeMap<>();
+    /** Fetches without a response. Each may have acquired any record once. */
+    final List<Call> lostFetches = new ArrayList<>();
+    final List<Reset> resets = new ArrayList<>();
+    final List<Start> starts = new ArrayList<>();
+
+    /** The deliveries and acknowledgements of an offset. */
+    record RecordLife(List<Delivered> deliveries, List<Acked> acks) {
+
+        static final RecordLife NONE = new RecordLife(List.of(), List.of());
+    }
+
+    /** One delivery of a record. */
+    record Delivered(Call call, long value, int count) {
+    }
+
+    /** One acknowledgement of a record. */
+    record Acked(Call call, AckType type) {
+    }
+
+    /** An administrator's change of the start offset; -1 deletes it. */
+    record Reset(Call call, long offset) {
+    }
+
+    /** A start offset and a lag in a response; -1 if they are unknown. */
+    record Start(Call call, long offset, long lag, boolean isFinal) {
+    }
+
+    SharePartitionHistory(ShareValue.Profile profile) {
+        this.profile = profile;
+    }
+
+    RecordLife add(long offset) {
+        return records.computeIfAbsent(offset, unseen -> new RecordLife(new ArrayList<>(), new ArrayList<>()));
+    }
+
+    RecordLife at(long offset) {
+        return records.getOrDefault(offset, RecordLife.NONE);
+    }
+
+    /** Whether a reset may lie between two operations, so that one says nothing about the other. */
+    boolean mayBeReset(Call one, Call other) {
+        long from = Math.min(one.from(), other.from());
+        long to = Math.max(one.to(), other.to());
+        return resets.stream().anyMatch(reset -> reset.call.overlaps(from, to));
+    }
+}

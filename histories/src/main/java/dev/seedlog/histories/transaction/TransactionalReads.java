@@ -1,0 +1,63 @@
+package dev.seedlog.histories.transaction;
+
+import dev.seedlog.histories.KeyProfile;
+import org.jspecify.annotations.Nullable;
+
+/** The records that consumers have read from a transactional partition, to find missing ones. */
+final class TransactionalReads {
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private @Nullable KeyProfile profile;
+    private boolean deletesRecords;
+    private long highestOffset = -1;
+    private long highestBy = -1;
+    private long finalFrom = NEVER;
+
+    void profile(KeyProfile newProfile) {
+        profile = newProfile;
+        deletesRecords |= newProfile.cleanup().deletes() || newProfile.cleanup().compacts();
+    }
+
+    /** Whether what is sent to the partition may be a transaction. */
+    boolean isTransactional() {
+        return profile == null || profile.transactional();
+    }
+
+    /** Whether its consumers read with read_committed. */
+    boolean isReadCommitted() {
+        return profile == null || profile.readCommitted();
+    }
+
+    /** From now on, records may have been deleted. */
+    void deletesRecords() {
+        deletesRecords = true;
+    }
+
+    /** A consumer read the record at an offset. */
+    void read(long offset, long index) {
+        if (offset > highestOffset) {
+            highestOffset = offset;
+            highestBy = index;
+        }
+    }
+
+    /** A final read began. */
+    void readAtLast(long invokedAt) {
+        finalFrom = Math.min(finalFrom, invokedAt);
+    }
+
+    /**
+     * The entry that shows that an unread record is missing, or -1 if it may exist or was deleted.
+     *
+     * @param offset the offset in the produce response, or -1
+     * @param committedBy the entry that shows the commit of its transaction
+     */
+    long showsMissing(long offset, long committedBy) {
+        if (deletesRecords) {
+            return -1;
+        }
+        boolean passed = offset >= 0 && offset < highestOffset;
+        return passed ? highestBy : finalFrom != NEVER && committedBy < finalFrom ? finalFrom : -1;
+    }
+}

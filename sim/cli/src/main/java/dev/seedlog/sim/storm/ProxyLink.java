@@ -1,0 +1,14 @@
+package dev.seedlog.sim.storm;
+
+/**
+ * The state of connections from a party to a node.
+ *
+ * @param requests whether bytes to the node are passed on
+ * @param responses whether bytes from the node are passed on
+ * @param delayNanos the delay in both directions
+ */
+record ProxyLink(boolean requests, boolean responses, long delayNanos) {
+
+    /** No faults. */
+    static final ProxyLink CLEAR = new ProxyLink(true, true, 0);
+}
