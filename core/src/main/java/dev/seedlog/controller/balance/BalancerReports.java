@@ -31,16 +31,24 @@ final class BalancerReports {
     static AlterPartitionReassignmentsResponse plan(ClusterSurvey survey, MovePlan plan, List<String> notes) {
         List<BalancerPlanField.BrokerEntry> brokers = plan.brokers().stream()
                 .map(each -> new BalancerPlanField.BrokerEntry(each.broker().id(), each.broker().rack(),
-                        survey.condition(each.broker().id()).label(),
+                        stateOf(survey, each.broker().id()),
                         each.before().replicas(), each.after().replicas(), each.before().leaders(),
                         each.after().leaders(), each.before().sizeBytes(), each.after().sizeBytes()))
                 .toList();
         List<BalancerPlanField.MoveEntry> moves = plan.moves().stream().limit(MAX_PLANNED_MOVES)
                 .map(move -> new BalancerPlanField.MoveEntry(move.partition().topic(), move.partition().partition(),
-                        move.from(), move.to(), move.reason().label(), move.copiedBytes()))
+                        move.from(), move.to(), move.from().equals(move.to()) ? "election" : move.reason().label(),
+                        move.copiedBytes()))
                 .toList();
         return response(new BalancerPlanField(plan.moves().size(), plan.copiedBytes(),
                 survey.settings().throttleBytesPerSecond(), notes, brokers, moves));
+    }
+
+    private static String stateOf(ClusterSurvey survey, int brokerId) {
+        BrokerCondition condition = survey.condition(brokerId);
+        boolean hidesDown = (condition == BrokerCondition.DECOMMISSIONING || condition == BrokerCondition.MAINTENANCE)
+                && !survey.image().cluster().isActive(brokerId);
+        return condition.label() + (hidesDown ? ", down" : "");
     }
 
     /** The response to a request that moves no replica. Its elections count as moves. */
@@ -60,17 +68,18 @@ final class BalancerReports {
         Stalls stalls = new Stalls(survey, schedule, progress);
         List<Move> waiting = schedule == null ? List.of() : schedule.waiting();
         List<BalancerStatusField.MoveEntry> moves = moves(survey);
+        boolean lacksPlan = schedule == null && survey.needsPlan();
         BalancerState state;
         if (moves.size() > stalls.stalledMoves()) {
             state = BalancerState.MOVING;
-        } else if (!stalls.all().isEmpty()) {
+        } else if (!stalls.all().isEmpty() && !lacksPlan) {
             state = BalancerState.STALLED;
         } else {
             state = survey.needsPlan() || !survey.state().decommissioning().isEmpty()
                     || !survey.state().moves().isEmpty() ? BalancerState.PLANNING : BalancerState.IDLE;
         }
         return new BalancerStatusField(state.name(), survey.settings().isAutomatic(),
-                IntList.copyOf(survey.state().inMaintenance()), waiting.size(),
+                IntList.copyOf(survey.state().inMaintenance()), lacksPlan ? NONE : waiting.size(),
                 waiting.stream().mapToLong(Move::copiedBytes).sum(), stalls.all().size(), goals(survey),
                 stalls.all().stream().limit(MAX_STALLS).toList(), moves);
     }
@@ -107,7 +116,7 @@ final class BalancerReports {
     static void report(BalancerStatusField status, MetricReport report) {
         long missingBytes = status.moves().stream().mapToLong(move -> move.sizeBytes() - move.copiedBytes()).sum();
         report.gauge(metric("RunningMoves"), status.moves().size());
-        report.gauge(metric("WaitingMoves"), status.waitingMoves());
+        report.gauge(metric("WaitingMoves"), Math.max(0, status.waitingMoves()));
         report.gauge(metric("RemainingBytes"), status.waitingBytes() + missingBytes);
         report.gauge(metric("Stalls"), status.stallCount());
     }

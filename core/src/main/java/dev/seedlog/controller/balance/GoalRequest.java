@@ -248,11 +248,18 @@ final class GoalRequest {
         return notes;
     }
 
-    /** A cancellation comes too late for a voter that only waits to leave the quorum. */
+    /** Says if there is nothing to end, or if it is too late because the node only waits to leave the quorum. */
     List<String> notesOnCancellation(MetadataImage image) {
         int id = field.brokerId();
-        return action != BalancerAction.CANCEL_DECOMMISSION || image.cluster().broker(id) != null ? List.of()
-                : List.of("Broker " + id + " is unregistered already, and joins again only when it is restarted.");
+        BalancerImage state = BalancerImage.of(image);
+        if (action == BalancerAction.END_MAINTENANCE && !state.isInMaintenance(id)) {
+            return List.of("Broker " + id + " was not in maintenance.");
+        } else if (action == BalancerAction.CANCEL_DECOMMISSION && !state.isDecommissioning(id)) {
+            return List.of("Broker " + id + " was not being decommissioned.");
+        } else if (action == BalancerAction.CANCEL_DECOMMISSION && image.cluster().broker(id) == null) {
+            return List.of("Broker " + id + " is unregistered already, and joins again only when it is restarted.");
+        }
+        return List.of();
     }
 
     /** The effect of the request on leaders. */

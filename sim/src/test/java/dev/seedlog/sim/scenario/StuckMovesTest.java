@@ -12,6 +12,7 @@ import static dev.seedlog.sim.scenario.BalancerStoriesTest.on;
 import static dev.seedlog.sim.scenario.BalancerStoriesTest.throttles;
 import static dev.seedlog.sim.scenario.BalancerStoriesTest.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.TopicPartition;
@@ -64,6 +65,24 @@ class StuckMovesTest {
                     () -> topic(t, "orders").partition(0).isr().containsInt(5), () -> "it was removed");
             t.balancer().decommission(t.node(6)).expectRest();
             assertEquals(List.of(5, 7, 4), replicas(t, "orders"));
+        }
+    }
+
+    @Test
+    void aNewControllerDoesNotClaimThatNoMoveIsLeft() {
+        try (var t = on(Scenario.on(brokers(9, 2).config(MAX_MOVES, "0")), "orders", 2)) {
+            t.balancer().decommission(t.node(2)).expectStall("cannot begin to move");
+
+            t.node(1).restart();
+            t.cluster().awaitUntil(() -> {
+                int waitingMoves = t.balancer().status().waitingMoves();
+                assertNotEquals(0, waitingMoves);
+                return waitingMoves == 1;
+            });
+
+            t.operator().configure(MAX_MOVES, "1");
+            t.balancer().expectRest();
+            expectRemoved(t, 2);
         }
     }
 

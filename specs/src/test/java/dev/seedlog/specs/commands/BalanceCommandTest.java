@@ -28,9 +28,9 @@ class BalanceCommandTest {
                     THROTTLE              50.0 MiB/s for each broker
 
                     BROKERS
-                    BROKER  RACK  STATE            REPLICAS  LEADERS  SIZE
-                    2       -     decommissioning  1 -> 0    1 -> 0   0 B
-                    3       -     up               0 -> 1    0 -> 1   0 B
+                    BROKER  RACK  STATE            REPLICAS  PREFERRED LEADERS  SIZE
+                    2       -     decommissioning  1 -> 0    1 -> 0             0 B
+                    3       -     up               0 -> 1    0 -> 1             0 B
 
                     MOVES
                     TOPIC   PARTITION  FROM  TO  TO COPY  REASON
@@ -43,17 +43,27 @@ class BalanceCommandTest {
             CommandRun.of(cluster, "config set --cluster seedlog.balancer.max.moves.per.broker=0").succeeds();
             CommandRun move = stalled(cluster, "topic move-partition orders 0 --to 3 --execute");
             assertTrue(CommandRun.of(cluster, "status").succeeds().contains("stalled; see 'seedlog balance status'"));
-            CommandRun.of(cluster, "balance cancel").succeeds();
+            assertCancelSays(cluster, "cancelled: move partition orders-0");
             assertEquals(ExitStatus.FAILURE, move.status());
-            assertTrue(move.err().contains("it was cancelled or replaced"), move::err);
+            assertTrue(move.err().contains("it was cancelled, or replaced"), move::err);
 
             assertEquals(ExitStatus.INTERRUPTED,
                     stalled(cluster, "broker decommission 2 --execute").interrupt().status());
+            assertCancelSays(cluster, "nothing was cancelled");
+            assertCancelSays(cluster, "the decommission of broker 2 continues");
+            assertTrue(CommandRun.of(cluster, "status --json").succeeds().contains("\"decommissioning\":[2]"));
+            assertTrue(CommandRun.of(cluster, "broker maintenance 3 --end").succeeds().contains("was not in"));
             CommandRun.of(cluster, "config unset --cluster seedlog.balancer.max.moves.per.broker").succeeds();
             CommandRun.of(cluster, "balance status --wait").succeeds();
             assertEquals(List.of(3), cluster.isrOf("orders", 0));
             assertNull(cluster.metadata().cluster().broker(2));
         }
+    }
+
+    private static void assertCancelSays(RealCluster cluster, String sentence) {
+        CommandRun cancel = CommandRun.of(cluster, "balance cancel");
+        cancel.succeeds();
+        assertTrue(cancel.err().contains(sentence), cancel::err);
     }
 
     private static CommandRun stalled(RealCluster cluster, String line) {

@@ -15,6 +15,7 @@ import dev.seedlog.client.admin.MetadataCalls;
 import dev.seedlog.client.admin.QuorumCalls;
 import dev.seedlog.client.admin.SimpleCall;
 import dev.seedlog.wire.ErrorCode;
+import dev.seedlog.wire.extension.BalancerAction;
 import dev.seedlog.wire.extension.BalancerState;
 import dev.seedlog.wire.extension.BalancerStatusField;
 import dev.seedlog.wire.extension.StoreStatus;
@@ -118,11 +119,20 @@ public final class ClusterStatus {
     private void addBalancer() {
         Pending<BalancerStatusField> status =
                 session.start("read the balancer's status", BalancerCalls.status(), maxWait);
-        if (status.error() == ErrorCode.NONE && !status.get().state().equals(BalancerState.IDLE.name())) {
+        if (status.error() != ErrorCode.NONE) {
+            return;
+        }
+        if (!status.get().state().equals(BalancerState.IDLE.name())) {
             String state = status.get().state().toLowerCase(Locale.ROOT);
             report.field("BALANCER", new Cell(state + "; see 'seedlog balance status'", state));
         }
-        if (status.error() == ErrorCode.NONE && !status.get().inMaintenance().isEmpty()) {
+        List<Integer> leaving = status.get().goals().stream()
+                .filter(goal -> goal.action().equals(BalancerAction.DECOMMISSION.name()))
+                .map(BalancerStatusField.GoalEntry::brokerId).toList();
+        if (!leaving.isEmpty()) {
+            report.field("DECOMMISSIONING", leaving);
+        }
+        if (!status.get().inMaintenance().isEmpty()) {
             report.field("IN MAINTENANCE", status.get().inMaintenance());
         }
     }

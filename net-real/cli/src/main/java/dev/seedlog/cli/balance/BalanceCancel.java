@@ -5,6 +5,9 @@ import dev.seedlog.cli.help.Examples;
 import dev.seedlog.client.admin.BalancerCalls;
 import dev.seedlog.wire.extension.BalancerAction;
 import dev.seedlog.wire.extension.BalancerStatusField;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** Cancels a balance and the changes of topics. */
@@ -14,13 +17,25 @@ import picocli.CommandLine.Command;
 final class BalanceCancel extends BalanceSubcommand {
     @Override
     protected void run(ClientSession session) {
+        List<BalancerStatusField.GoalEntry> cancelled = new ArrayList<>(readStatus(session).goals());
         session.call("cancel the balance", BalancerCalls.execute(BalancerCalls.of(BalancerAction.CANCEL)));
-        BalancerStatusField status = session.call("read the balancer's status", BalancerCalls.status());
+        BalancerStatusField status = readStatus(session);
+        cancelled.removeAll(status.goals());
         print(BalancerViews.status(status));
-        if (BalancerCalls.hasGoal(status, BalancerCalls.of(BalancerAction.BALANCE))) {
-            warn("the automatic balance continues; seedlog.balancer.auto.enable=false ends it");
-        } else {
-            warn("cancelled; running moves return to their old replicas within a second");
+        warn(cancelled.isEmpty() ? "nothing was cancelled"
+                : "cancelled: " + cancelled.stream().map(BalancerViews::describe).collect(Collectors.joining(", "))
+                        + "; its running moves return to their old replicas");
+        for (BalancerStatusField.GoalEntry goal : status.goals()) {
+            if (goal.action().equals(BalancerAction.BALANCE.name())) {
+                warn("the automatic balance continues; seedlog.balancer.auto.enable=false ends it");
+            } else if (goal.action().equals(BalancerAction.DECOMMISSION.name())) {
+                warn("the " + BalancerViews.describe(goal) + " continues; 'seedlog broker decommission "
+                        + goal.brokerId() + " --cancel' ends it");
+            }
         }
+    }
+
+    private static BalancerStatusField readStatus(ClientSession session) {
+        return session.call("read the balancer's status", BalancerCalls.status());
     }
 }

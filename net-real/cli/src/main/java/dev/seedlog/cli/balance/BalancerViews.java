@@ -11,11 +11,13 @@ import java.util.function.Function;
 
 /** Turns the balancer's plans and status into reports. */
 final class BalancerViews {
+    private static final Cell UNPLANNED = new Cell("not planned yet", null);
+
     private BalancerViews() {
     }
 
     static ObjectDescription plan(BalancerPlanField plan, int shownMoves) {
-        Table brokers = new Table("BROKER", "RACK", "STATE", "REPLICAS", "LEADERS", "SIZE");
+        Table brokers = new Table("BROKER", "RACK", "STATE", "REPLICAS", "PREFERRED LEADERS", "SIZE");
         plan.brokers().forEach(broker -> brokers.add(broker.id(), Cell.noneIfEmpty(broker.rack()), broker.state(),
                 change(broker.replicasBefore(), broker.replicasAfter(), String::valueOf),
                 change(broker.leadersBefore(), broker.leadersAfter(), String::valueOf),
@@ -43,10 +45,16 @@ final class BalancerViews {
         status.stalls().forEach(stall -> stalls.add(stall.subject(), stall.reason()));
         return new ObjectDescription().field("STATE", status.state().toLowerCase(Locale.ROOT))
                 .field("AUTOMATIC", status.isAutomatic()).field("IN MAINTENANCE", status.inMaintenance())
-                .field("MOVES LEFT", status.moves().size() + status.waitingMoves())
-                .field("LEFT TO COPY", Cell.ofBytes(remainingBytes(status))).field("STALLED", status.stallCount())
+                .field("MOVES LEFT", hasPlan(status) ? status.moves().size() + status.waitingMoves() : UNPLANNED)
+                .field("LEFT TO COPY", hasPlan(status) ? Cell.ofBytes(remainingBytes(status)) : UNPLANNED)
+                .field("STALLED", status.stallCount())
                 .table("RUNNING", moves).table("STALLS", stalls)
                 .sentences("GOALS", status.goals().stream().map(BalancerViews::describe).toList());
+    }
+
+    /** Whether the totals are known. A new controller first has to plan again. */
+    static boolean hasPlan(BalancerStatusField status) {
+        return status.waitingMoves() >= 0;
     }
 
     static long remainingBytes(BalancerStatusField status) {
@@ -55,7 +63,7 @@ final class BalancerViews {
     }
 
     /** The action of a later release is shown by its name. */
-    private static String describe(BalancerStatusField.GoalEntry goal) {
+    static String describe(BalancerStatusField.GoalEntry goal) {
         return goal.action().toLowerCase(Locale.ROOT).replace('_', ' ')
                 + (goal.brokerId() < 0 ? "" : " of broker " + goal.brokerId())
                 + (goal.topic().isEmpty() ? "" : goal.partition() < 0 ? " of " + goal.topic()

@@ -49,8 +49,8 @@ abstract class PlannedCommand extends ClientCommand {
 
     @Override
     protected void run(ClientSession session) {
-        BalancerPlanField plan =
-                session.call(action(), execute ? BalancerCalls.execute(request()) : BalancerCalls.plan(request()));
+        BalancerPlanField plan = execute ? session.call(action(), BalancerCalls.execute(request()))
+                : session.call("make a plan to " + action(), BalancerCalls.plan(request()));
         int shown = all || isJson() ? plan.moves().size() : Math.min(SHOWN_MOVES, plan.moves().size());
         print(BalancerViews.plan(plan, shown));
         if (shown < plan.moveCount()) {
@@ -63,7 +63,8 @@ abstract class PlannedCommand extends ClientCommand {
         } else {
             new ProgressWatch(session, this::warn).until(status -> !BalancerCalls.hasGoal(status, request()));
             if (!isReached(session)) {
-                throw CommandFailure.failed("cannot " + action() + ": it was cancelled or replaced meanwhile");
+                throw CommandFailure.failed("cannot " + action()
+                        + ": it was cancelled, or replaced by a later request; the finished moves stay");
             }
             warn(conclusion());
         }

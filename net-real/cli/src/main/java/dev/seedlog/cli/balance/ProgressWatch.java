@@ -60,7 +60,8 @@ final class ProgressWatch {
         String line = left + (left == 1 ? " move" : " moves") + " and "
                 + Cell.ofBytes(BalancerViews.remainingBytes(status)).text() + " left, " + status.moves().size()
                 + " running";
-        if (left > 0 && !line.equals(progress) && System.nanoTime() - progressNanos >= MIN_GAP_OF_LINES.toNanos()) {
+        if (BalancerViews.hasPlan(status) && left > 0 && !line.equals(progress)
+                && System.nanoTime() - progressNanos >= MIN_GAP_OF_LINES.toNanos()) {
             printer.accept(line);
             progress = line;
             progressNanos = System.nanoTime();
