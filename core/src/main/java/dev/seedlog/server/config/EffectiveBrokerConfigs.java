@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -36,47 +37,57 @@ public final class EffectiveBrokerConfigs {
         this.node = node;
     }
 
-    /** The configuration for this metadata. The same object is returned until it changes. */
+    /**
+     * The configuration for this metadata. The same object is returned until it changes. Invalid values are ignored
+     * with a warning: they may come from another version, or from Apache Kafka.
+     */
     public Config of(ConfigsImage configs) {
         if (configs != newest) {
             newest = configs;
-            config = of(configs.of(ConfigResource.ALL_BROKERS), configs.of(ConfigResource.broker(node.nodeId())));
+            config = of(configs.of(ConfigResource.ALL_BROKERS), configs.of(ConfigResource.broker(node.nodeId())),
+                    this::warn);
         }
         return config;
     }
 
     /**
-     * The configuration for other dynamic values. Invalid ones are ignored with a warning: they may come from another
-     * version, or from Apache Kafka.
+     * The configuration for dynamic values that a client proposes. Invalid ones are ignored; the controller rejects
+     * them.
      *
      * @param ofAll the values for all brokers
      * @param ofThis the values for this broker
      */
     public Config of(TreePMap<String, String> ofAll, TreePMap<String, String> ofThis) {
-        List<ConfigEntry> entries = new ArrayList<>();
-        add(ofAll, "all brokers", entries);
-        add(ofThis, "broker " + node.nodeId(), entries);
+        return of(ofAll, ofThis, invalid -> {});
+    }
+
+    private Config of(TreePMap<String, String> ofAll, TreePMap<String, String> ofThis,
+            Consumer<ConfigException> onInvalid) {
+        List<ConfigEntry> entries = new ArrayList<>(valid(ofAll, "all brokers", onInvalid));
+        entries.addAll(valid(ofThis, "broker " + node.nodeId(), onInvalid));
         return entries.isEmpty() ? node.config() : node.config().with(entries);
     }
 
-    private void add(TreePMap<String, String> settings, String source, List<ConfigEntry> entries) {
+    private static List<ConfigEntry> valid(TreePMap<String, String> settings, String source,
+            Consumer<ConfigException> onInvalid) {
+        List<ConfigEntry> entries = new ArrayList<>();
         settings.forEach((name, value) -> {
             ConfigEntry entry = new ConfigEntry(name, value, source);
-            if (DynamicBrokerKeys.isDynamic(name) && isValid(entry)) {
-                entries.add(entry);
+            try {
+                if (DynamicBrokerKeys.isDynamic(name)) {
+                    Config.of(List.of(entry));
+                    entries.add(entry);
+                }
+            } catch (ConfigException e) {
+                onInvalid.accept(e);
             }
         });
+        return entries;
     }
 
-    private boolean isValid(ConfigEntry entry) {
-        try {
-            Config.of(List.of(entry));
-            return true;
-        } catch (ConfigException e) {
-            if (warnings.add(e.getMessage())) {
-                LOG.warn("Ignored an invalid dynamic setting of {}", e.getMessage());
-            }
-            return false;
+    private void warn(ConfigException invalid) {
+        if (warnings.add(invalid.getMessage())) {
+            LOG.warn("Ignored an invalid dynamic setting of {}", invalid.getMessage());
         }
     }
 }
