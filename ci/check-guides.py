@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""Runs the examples of README.md and of the guides, each document in an empty directory and in one shell.
+"""Runs the examples of README.md and the guides, or of other documents, each in an empty directory and in one shell.
 
     ci/check-guides.py [--verbose] [FILE...]
 
 A block marked `sh` is run, and each of its commands must succeed. Each line of a block marked `text` must be in the
-output of the block before it; `…` stands for any text, and the number of blanks does not count. Other blocks are skipped.
+output of the block before it; `…` stands for any text, and the number of blanks does not count. A block marked `story`
+is checked in the same way, but any number stands for any other, because each change of the code shifts a simulated run.
+Other blocks are skipped.
 A reader gives `seedlog start` and `seedlog cluster` a terminal of their own. Here they run in the background, until the
 next one starts. The examples use their default ports, which must be free.
 """
@@ -43,13 +45,13 @@ serve() {
 
 
 def examples(document):
-    """The commands of each example, with the lines that they must print."""
+    """The commands of each example, with the lines that they must print and the patterns of these."""
     found = []
     for language, text in BLOCK.findall(document.read_text()):
         if language == 'sh':
             found.append((text, []))
-        elif language == 'text':
-            found[-1][1].extend(line for line in text.splitlines() if line.strip())
+        elif language in ('text', 'story'):
+            found[-1][1].extend((line, pattern_of(line, language)) for line in text.splitlines() if line.strip())
     return found
 
 
@@ -57,7 +59,8 @@ def run(commands, folder):
     """Runs the examples, and returns the exit status. The output of each is in a file with its number."""
     script = PRELUDE + ''.join(f'exec >{folder}/{number}.out 2>&1\n' + SERVER.sub(r'serve \1', text)
                                for number, text in enumerate(commands))
-    (folder / 'bin').symlink_to(ROOT / 'bin')
+    for name in ('bin', 'specs'):
+        (folder / name).symlink_to(ROOT / name)
     (folder / 'examples.sh').write_text(script)
     shell = subprocess.Popen(['bash', 'examples.sh'], cwd=folder, stdin=subprocess.DEVNULL, start_new_session=True,
                              env={'KAFKA_HEAP_OPTS': '-Xms64m -Xmx1g', **os.environ,
@@ -71,9 +74,11 @@ def run(commands, folder):
             os.killpg(shell.pid, signal.SIGKILL)
 
 
-def is_printed(line, output):
+def pattern_of(line, language):
     pattern = '.*'.join(r'\s+'.join(map(re.escape, part.split())) for part in line.split('…'))
-    return re.search(rf'^\s*{pattern}\s*$', output, re.M) is not None
+    if language == 'story':
+        pattern = re.sub(r'\d+(\\\.\d+)?', r'[\\d.]+', pattern)
+    return re.compile(rf'^\s*{pattern}\s*$', re.M)
 
 
 def check(document, verbose):
@@ -85,7 +90,7 @@ def check(document, verbose):
         outputs = [file.read_text(errors='replace') for file in files if file.exists()]
     works = status == 0
     for number, ((commands, expected), output) in enumerate(zip(found, outputs)):
-        problems = [f'not printed: {line}' for line in expected if not is_printed(line, output)]
+        problems = [f'not printed: {line}' for line, pattern in expected if not pattern.search(output)]
         if status != 0 and number == len(outputs) - 1:
             problems = [f'ended with {status}']
         if problems or verbose:

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.mutant;
 
-import java.util.function.Function;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -9,14 +9,7 @@ class PlantableBugsTest {
 
     @Test
     void eachBugFitsItsMethod() {
-        Stream.of(Stream.of(Mutant.values()).map(Mutant::bug),
-                Stream.of(CheckBug.values()).map(CheckBug::bug),
-                Stream.of(SharedCheckBug.values()).map(SharedCheckBug::bug),
-                Stream.of(SingleFaultBug.values()).map(SingleFaultBug::bug),
-                Stream.of(SweepBug.values()).flatMap(bug -> bug.parts().stream()),
-                Stream.of(ClusterBug.values()).map(ClusterBug::bug),
-                Stream.of(StoryBug.values()).map(StoryBug::bug),
-                Stream.of(TransactionBug.values()).map(TransactionBug::bug))
-                .flatMap(Function.identity()).distinct().forEach(MutantWorld::checkPlantable);
+        Stream.concat(Plant.bugs().map(Map.Entry::getValue),
+                Stream.of(SweepBug.values()).flatMap(bug -> bug.parts().stream())).distinct().forEach(MutantWorld::checkPlantable);
     }
 }
