@@ -17,6 +17,22 @@ import org.slf4j.LoggerFactory;
 /**
  * The leader epochs of a log's records with their start offsets (KIP-101). Both epochs and offsets ascend. Replicas
  * compare them to find the offset where their logs diverge.
+ *
+ * <p>Offsets alone cannot show that: after a failover, two logs may have different records at the same offset. But an
+ * epoch has one leader, which writes each offset once. So two logs with the same epoch at an offset are equal up to
+ * there.
+ *
+ * <pre>
+ * offset     0  1  2  3  4  5  6     entries
+ * leader     1  1  1  1  3  3  3     1 from 0, 3 from 4
+ * follower   1  1  1  2  2           1 from 0, 2 from 3
+ * </pre>
+ *
+ * <p>The follower fetches at 5, with the last epoch 2. The leader never had that epoch, so {@link #endOf} returns the
+ * one before it: epoch 1 ends at 4 (KIP-279). In the follower's log it ends at 3. The follower truncates to the lower
+ * of the two ends, and fetches again at 3.
+ *
+ * <p>The epochs are stored in a checkpoint file. Each batch has its epoch too, so recovery can rebuild them.
  */
 public final class LeaderEpochs {
 

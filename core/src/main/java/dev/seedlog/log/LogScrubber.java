@@ -16,8 +16,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds damage in the logs of a shard before a reader needs the records. A pass verifies all logs at a limited rate,
- * and the next one starts after a pause. {@linkplain DamagedRanges#suspect Suspected} bytes are verified at once.
+ * Finds damage in the logs of a shard before a reader needs the records.
+ *
+ * <p>Nothing else reads a follower's old segments, and fetches of consumers send files without looking at them. Damage
+ * would stay unknown until the other replicas are gone, or damaged too. So a pass verifies all logs at a limited rate,
+ * in slices between the shard's other work. The next pass starts after a pause.
+ *
+ * <p>With the defaults of 4 MiB/s and one hour, a node with 1 TiB verifies each byte about every three days.
+ * {@linkplain DamagedRanges#suspect Suspected} bytes do not wait for that: they are verified at once.
+ *
+ * <p>The scrubber only reports. {@link DamagedRanges} remembers its findings, and {@code ReplicaRepairs} acts on them.
  */
 public final class LogScrubber {
 

@@ -27,10 +27,22 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one partition. It belongs to one shard.
+ * The log of one partition: batches with ascending offsets, in a series of segment files. It belongs to one shard, and
+ * knows nothing of replicas. A leader or follower tells it the high watermark.
  *
- * <p>A turn queues appends, and {@link #write()} writes them in one operation at the turn's end. Log end, producer
- * state and indexes change only then. After a truncation nothing may be appended before {@link Listener#onAppendable}.
+ * <pre>
+ * start           last stable offset   high watermark      end          queued end
+ *   |-- read_committed --|                    |             |               |
+ *   |-- other consumers ----------------------|             |               |
+ *   |-- followers ------------------------------------------|-- this turn --|
+ * </pre>
+ *
+ * <p>A turn queues appends, and {@link #write()} writes them in one operation at the turn's end. So the batches of many
+ * producers cost one system call. Log end, producer state and indexes change only then, and a failed write leaves them
+ * as they were. A written batch survives a kill; only a flush ({@link FlushTracker}) lets it survive a power failure.
+ *
+ * <p>After a truncation nothing may be appended before {@link Listener#onAppendable}. A power failure could otherwise
+ * undo the truncation, and mix old records with new ones. {@link OrderedOffsets} has the invariants of the offsets.
  *
  * <p>All methods that touch the disk throw {@link LogDirectoryOffline} if the log's directory is, or goes, offline.
  */

@@ -7,7 +7,16 @@ import java.util.List;
 
 /**
  * The behaviour of a leader: it appends records, serves fetches, advances the high watermark, and resigns without a
- * majority.
+ * majority. The package's page explains the rules.
+ *
+ * <p>A valid fetch gets the first of these that applies:
+ *
+ * <ol>
+ * <li>the id of a snapshot, if the log no longer has its offset;
+ * <li>the end of the shared epoch, if the follower's log diverges. Its offset then acknowledges nothing;
+ * <li>records or a newer high watermark, after its offset was counted towards the high watermark;
+ * <li>no response yet: it waits for either of them, or for its deadline.
+ * </ol>
  */
 final class Leading {
 

@@ -8,8 +8,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated world: machines, a network and virtual time, on one thread. Time jumps from event to event. All random
- * numbers come from streams that are forked by name from one seed.
+ * A simulated world: machines, a network and virtual time, on one thread.
+ *
+ * <p>The world is a queue of events, ordered by time. It takes the first one, sets the clock to its time, and runs it.
+ * An event schedules further ones: a send becomes a delivery after a random delay, and a flush becomes its completion.
+ * Time passes only between events, so waiting costs nothing, and no real clock or scheduler can change the order.
+ *
+ * <p>All random numbers come from streams that are forked by name from one seed. So a further draw in one part does not
+ * shift the numbers of the others.
  *
  * <p>Programs run on {@link SimNode}s. Faults are methods of the nodes, of {@link SimDisk}, {@link SimClock} and {@link
  * SimNetwork}. They are scheduled as events with {@link #in}.

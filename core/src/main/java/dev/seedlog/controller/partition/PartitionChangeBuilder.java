@@ -18,8 +18,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the record for a change of a partition, as a pure function. It completes a reassignment whose new replicas are
- * in sync (KIP-455), updates the eligible leader replicas (KIP-966), elects a leader, and increases the leader epoch if
- * followers must notice the change.
+ * in sync (KIP-455), updates the eligible leader replicas, elects a leader, and increases the leader epoch if followers
+ * must notice the change.
+ *
+ * <p>The controller sees no logs, so it elects by membership. Each ISR member has all acknowledged records. So has a
+ * replica that leaves an ISR which is then below {@code min.insync.replicas}, because the high watermark stands still
+ * from then on. Such replicas are the eligible leader replicas, or ELR (KIP-966). With a minimum of 2:
+ *
+ * <pre>
+ * event                              leader   ISR         ELR
+ *                                    1        [1, 2, 3]   []
+ * broker 3 is fenced                 1        [1, 2]      []       commits continue without it
+ * broker 2 is fenced                 1        [1]         [2]      commits stop
+ * broker 1 is fenced                 none     []          [1, 2]
+ * broker 1 returns, and lost data    none     []          [2]
+ * broker 2 returns                   2        [2]         []
+ * </pre>
+ *
+ * <p>Without the ELR, broker 1 would lead as the last ISR member, and the others would truncate the records that it has
+ * lost.
  *
  * <p>Invariant: without an unclean leader election, the leader has every acknowledged record: it is an ISR member or,
  * if the ISR is empty, an eligible leader replica.

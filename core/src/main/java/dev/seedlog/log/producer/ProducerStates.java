@@ -17,11 +17,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The producer state of a log (Kafka's ProducerStateManager): its idempotent producers (KIP-98, KIP-679) and its open
- * transactions.
+ * transactions. The state follows from the batches in the log alone, so each replica has it, and a new leader
+ * recognizes the retries of batches that its predecessor has appended.
+ *
+ * <p>For a producer whose last batch has epoch 3 and the sequences 15 to 17:
+ *
+ * <pre>
+ * a batch with                 is
+ * epoch 3, from sequence 18    appended
+ * epoch 3, sequences 15 to 17  a duplicate, which gets its first offsets again; so are the four batches before it
+ * epoch 3, other sequences     out of order
+ * epoch 4, from sequence 0     appended; each epoch has its own sequences
+ * epoch 2                      of a fenced producer
+ * </pre>
+ *
+ * <p>An unknown producer may start with any sequence, because its state may have expired. A follower checks nothing.
+ *
+ * <p>A transaction opens with its first batch, and ends with its marker. It holds back the last stable offset until
+ * that marker is below the high watermark, because a failover could still remove the marker.
  *
  * <p>{@link #prepare} checks a batch against all batches before it, including those queued in this turn. After the
- * write {@link #commit} applies the prepared changes; if the write fails, {@link #rollback} drops them. An unknown
- * producer may start with any sequence, because its state may have expired.
+ * write {@link #commit} applies the prepared changes; if the write fails, {@link #rollback} drops them.
  */
 public final class ProducerStates {
 

@@ -17,8 +17,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The replicas of a partition in one leader epoch: the committed ISR, the proposed ISR, and the state of the followers.
  *
- * <p>While an AlterPartition request is in flight, either ISR may be the valid one. So the high watermark waits for the
- * members of both, the <i>maximal</i> ISR (KIP-497).
+ * <p>The controller owns the ISR, and the leader proposes changes with AlterPartition. While that request is in flight,
+ * the leader cannot know which ISR the controller would elect from. So the high watermark waits for the members of
+ * both, the <i>maximal</i> ISR (KIP-497):
+ *
+ * <pre>
+ * committed   proposed    the high watermark waits for
+ * [1, 2, 3]   [1, 2]      1, 2, 3   the removal may be rejected
+ * [1, 2]      [1, 2, 3]   1, 2, 3   the addition may be committed already
+ * </pre>
+ *
+ * <p>A proposal names the partition epoch that it is based on, so the controller rejects one that another change has
+ * overtaken. It also names each member's broker epoch: a follower may have restarted with an empty disk since its last
+ * fetch (KIP-903).
+ *
+ * <p>Invariant: at most one proposal is pending, and the maximal ISR includes the controller's ISR.
  */
 final class InSyncReplicas {
 

@@ -24,11 +24,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader of a partition. It tracks the followers and advances the high watermark. {@link LeaderAppender} appends
- * its batches, and {@link IsrProposer} sends its ISR changes to the controller.
+ * The leader of a partition. It decides when a record is committed: when each in-sync replica has it. The high
+ * watermark is the first offset for which that does not hold yet. Consumers read up to it, and acks=all waits for it.
+ *
+ * <p>Followers send no acknowledgements. A fetch at an offset proves that the follower has all records before it
+ * ({@link #followerFetched}). With the ISR [1, 2, 3] and {@code min.insync.replicas=2}:
+ *
+ * <pre>
+ * event                             ends of 1, 2, 3   high watermark
+ * leader 1 appends offsets 5 to 7   8  5  5           5
+ * follower 2 fetches at 8           8  8  5           5
+ * follower 3 lags for too long      8  8  5           5   the leader proposes the ISR [1, 2]
+ * the controller commits that ISR   8  8              8   the producer gets its response
+ * </pre>
+ *
+ * <p>The leader may not drop follower 3 by itself, because the controller could still elect it. For the same reason a
+ * follower is proposed for the ISR only when it has reached both the high watermark and the start of this epoch. A new
+ * leader's high watermark may be behind that of its predecessor, so the first condition is not enough (KAFKA-7128).
+ *
+ * <p>{@link LeaderAppender} appends the batches, {@link InSyncReplicas} tracks the followers, and {@link IsrProposer}
+ * sends ISR changes to the controller.
  *
  * <p>Invariant: log start offset &lt;= high watermark &lt;= log end offset, and the high watermark never decreases
- * within an epoch. Consumers read up to the high watermark, and acks=all waits for it.
+ * within an epoch.
  */
 public final class PartitionLeader extends ServedPartition {
 

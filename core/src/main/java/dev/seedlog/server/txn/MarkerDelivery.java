@@ -22,9 +22,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Writes the markers of prepared transactions to their partitions. All markers of a turn for the same leader share a
- * request. A marker is sent until it is written, or until its topic is deleted. After the last one the coordinator
- * completes the transaction.
+ * Writes the markers of prepared transactions to their partitions, which is the second phase of their commit or abort.
+ * After the last marker the coordinator completes the transaction.
+ *
+ * <p>The outcome is committed before any marker leaves, so this phase cannot fail; it can only be late. A marker is
+ * sent until it is written, or until its topic is deleted. This class stores no progress: after a failover, the next
+ * coordinator finds the prepared transaction in its log, and sends all markers again.
+ *
+ * <p>A marker carries the coordinator's epoch. A partition that has seen a later one rejects it, because a deposed
+ * coordinator could otherwise end the producer's next transaction.
+ *
+ * <p>All markers of a turn for the same leader share a request.
  */
 final class MarkerDelivery {
 

@@ -22,6 +22,19 @@ import java.util.TreeMap;
  * Finds each {@link Anomaly} in the sends and polls of a history, as far as the profiles of the partition and the
  * producer forbid it. It gets the entries one by one, does not store them, and needs O(n log n).
  *
+ * <p>The checker does not search for a valid order, because the offsets reveal it. Each value is unique, and each
+ * acknowledged send or poll gives a {@link Fact}: this value is at this offset. An anomaly is a contradiction among
+ * facts:
+ *
+ * <pre>
+ * the send of a is acknowledged at 4, and a poll finds b at 4       inconsistent-offsets
+ * polls find a at 4 and at 9                                        duplicate
+ * the send of a is acknowledged at 4, and the final reads lack a    lost-write
+ * the send of a has failed for certain, and a poll finds a          G1a
+ * </pre>
+ *
+ * <p>A send with an unknown outcome gives no fact, so its value may be found or not.
+ *
  * <p>Beyond the fault budget, acknowledged records may be lost. Then each response is checked by itself, and only the
  * final reads are checked as a log.
  *

@@ -10,6 +10,7 @@ class PlantableBugsTest {
     @Test
     void eachBugFitsItsMethod() {
         Stream.concat(Plant.bugs().map(Map.Entry::getValue),
-                Stream.of(SweepBug.values()).flatMap(bug -> bug.parts().stream())).distinct().forEach(MutantWorld::checkPlantable);
+                Stream.of(SweepBug.values()).flatMap(bug -> bug.parts().stream())).distinct()
+                .forEach(MutantWorld::checkPlantable);
     }
 }
