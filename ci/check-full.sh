@@ -31,6 +31,12 @@ expect_rows 'green passed'
 ! ci/full red endless 'gr*' >"$work/out" || fail "a red check does not fail ci/full"
 expect_rows 'red FAILED' 'endless TIMED OUT' 'green passed'
 
+export SEEDLOG_CI_RECORD=$work/record.md
+printf '%s\n' '# Results' '|---|' '| gone | 1 | passed | 1 |' '| red | 1 | passed | 1 |' '| waiting | 1 | passed | 1 |' >"$SEEDLOG_CI_RECORD"
+! ci/full --record red green >"$work/out" || fail "a red check does not fail ci/full --record"
+[[ $(cut -d'|' -f2,4 "$SEEDLOG_CI_RECORD" | paste -sd,) == '# Results,---, red | FAILED , endless | not run , green | passed , waiting | passed ' ]] \
+    || fail "the record is: $(cat "$SEEDLOG_CI_RECORD")"
+
 ci/full green waiting red >"$work/out" &
 read -r <"$work/started"
 kill $!
