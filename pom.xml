@@ -33,6 +33,7 @@
     <module>sim/testkit</module>
     <module>sim/apps</module>
     <module>specs</module>
+    <module>ci</module>
   </modules>
 
   <properties>

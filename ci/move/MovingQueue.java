@@ -60,7 +60,8 @@ public final class MovingQueue {
         try (Admin admin = Admin.create(settings)) {
             var earliest = new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"),
                     AlterConfigOp.OpType.SET);
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, NAME), List.of(earliest)))
+            admin.incrementalAlterConfigs(
+                    Map.of(new ConfigResource(ConfigResource.Type.GROUP, NAME), List.of(earliest)))
                     .all().get();
             admin.createTopics(List.of(new NewTopic(NAME, PARTITIONS, (short) 3))).all().get();
             new Thread(this::work).start();
@@ -70,7 +71,8 @@ public final class MovingQueue {
             while (firstNotAccepted() < sent || !isLagZero(admin)) {
                 if (System.nanoTime() > deadlineNanos) {
                     throw new AssertionError(firstNotAccepted() < sent
-                            ? "record " + firstNotAccepted() + " of " + sent + " was not accepted" : "the lag is not 0");
+                            ? "record " + firstNotAccepted() + " of " + sent + " was not accepted"
+                            : "the lag is not 0");
                 }
                 Thread.sleep(ROUND.toMillis());
             }

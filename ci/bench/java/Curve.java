@@ -81,7 +81,7 @@ public final class Curve {
         int requests = Integer.parseInt(arguments[5]) / (RECORDS_IN_BATCH * BATCHES_IN_REQUEST);
         // Each partition, and each connection, has been used, and the code is warm.
         curve.warmUp(Math.max(requests / 2, 2 * count));
-        double produced = curve.microsOf(requests, () -> { });
+        double produced = curve.microsOf(requests, () -> {});
         double consumed;
         try (Reader reader = new Reader(curve)) {
             curve.produce(requests / 4);

@@ -183,7 +183,8 @@ public final class LargeGroup {
         ByteBuffer body = RequestUtils.serialize(header.data(), header.headerVersion(), request, (short) version);
         try {
             socket.getOutputStream()
-                    .write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(body.remaining()).put(body).array());
+                    .write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(body.remaining()).put(body)
+                            .array());
             DataInputStream in = new DataInputStream(socket.getInputStream());
             return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header).data();
         } catch (IOException e) {

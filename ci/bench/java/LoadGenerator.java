@@ -72,8 +72,8 @@ final class LoadGenerator implements AutoCloseable {
     long saturate(long durationNanos, long maxBytes) throws IOException {
         long before = acknowledgedBatches;
         long endNanos = System.nanoTime() + durationNanos;
-        for (long now = System.nanoTime(); now < endNanos && (acknowledgedBatches - before) * batchBytes < maxBytes;
-                now = System.nanoTime()) {
+        for (long now = System.nanoTime(); now < endNanos
+                && (acknowledgedBatches - before) * batchBytes < maxBytes; now = System.nanoTime()) {
             for (Producer producer : producers) {
                 while (producer.canSend()) {
                     producer.send(now);

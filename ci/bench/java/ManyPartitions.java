@@ -34,8 +34,8 @@ public final class ManyPartitions {
             names.add("many-" + partitions + "-" + i);
         }
         try (Admin admin = Admin.create(properties(arguments[0]));
-             var producer = new KafkaProducer<>(properties(arguments[0]), new ByteArraySerializer(),
-                     new ByteArraySerializer())) {
+                var producer = new KafkaProducer<>(properties(arguments[0]), new ByteArraySerializer(),
+                        new ByteArraySerializer())) {
             long startNanos = System.nanoTime();
             if (arguments[1].equals("create")) {
                 short replicas = Short.parseShort(arguments[4]);

@@ -113,8 +113,9 @@ public final class Rebalances {
 
     /** A consumer on its own thread. */
     private final class Member extends Thread implements ConsumerRebalanceListener {
-        private final KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", bootstrap,
-                "group.id", name, "group.protocol", protocol), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        private final KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrap, "group.id", name, "group.protocol", protocol),
+                new ByteArrayDeserializer(), new ByteArrayDeserializer());
         private volatile boolean isLeaving;
 
         @Override

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 record Target(String name, String label, Kind kind, Path launcher, List<String> settings) {
 
     /** The program that runs on the nodes. */
-    enum Kind { KAFKA, SEEDLOG, FLOOR }
+    enum Kind {
+        KAFKA, SEEDLOG, FLOOR
+    }
 
     static final String FLOOR_LABEL = "floor";
 

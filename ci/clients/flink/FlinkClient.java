@@ -85,9 +85,9 @@ public final class FlinkClient {
         for (Future<?> acknowledgement : sent) {
             acknowledgement.get();
         }
-        readUntil(() -> committed.size() >= sent.size(), () -> { }, "all numbers");
+        readUntil(() -> committed.size() >= sent.size(), () -> {}, "all numbers");
         long quietEndNanos = System.nanoTime() + QUIET.toNanos();
-        readUntil(() -> System.nanoTime() > quietEndNanos, () -> { }, "late duplicates");
+        readUntil(() -> System.nanoTime() > quietEndNanos, () -> {}, "late duplicates");
         job.cancel().get();
         Check.equal(sent.size(), committed.size(), "the number of committed records");
         Check.equal(IntStream.range(0, sent.size()).boxed().toList(), committed.stream().sorted().toList(), "numbers");
@@ -148,8 +148,9 @@ public final class FlinkClient {
     private void readUntil(BooleanSupplier condition, Runnable meanwhile, String what) {
         long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
-            Check.that(System.nanoTime() < deadlineNanos, "waited in vain for " + what + "; " + committed.size() + " of "
-                    + sent.size() + " records are committed");
+            Check.that(System.nanoTime() < deadlineNanos,
+                    "waited in vain for " + what + "; " + committed.size() + " of " + sent.size()
+                            + " records are committed");
             meanwhile.run();
             consumer.poll(PAUSE).forEach(record -> committed.add(Integer.valueOf(record.value())));
         }

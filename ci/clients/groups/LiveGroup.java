@@ -78,8 +78,9 @@ final class LiveGroup {
         GroupHistory.State before = history.check();
         Check.eventually(Set.of(), PATIENCE, () -> {
             Map<String, Long> committed = history.check().committed();
-            return before.owners().keySet().stream().filter(partition -> committed.getOrDefault(partition, 0L)
-                    <= before.read().getOrDefault(partition, 0L)).collect(Collectors.toSet());
+            return before.owners().keySet().stream().filter(
+                    partition -> committed.getOrDefault(partition, 0L) <= before.read().getOrDefault(partition, 0L))
+                    .collect(Collectors.toSet());
         }, "partitions without progress");
         return before.owners();
     }

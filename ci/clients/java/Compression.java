@@ -91,7 +91,7 @@ final class Compression {
     }
 
     private static void compare(String name, List<ProducerRecord<byte[], byte[]>> sent,
-                                List<ConsumerRecord<byte[], byte[]>> read) {
+            List<ConsumerRecord<byte[], byte[]>> read) {
         Check.equal(sent.size(), read.size(), "records read with " + name);
         for (int i = 0; i < sent.size(); i++) {
             String what = " of record " + i + " with " + name;

@@ -108,8 +108,7 @@ final class Copier implements Runnable {
                 createProducer();
             }
             producer.beginTransaction();
-            Map<TopicPartition, OffsetAndMetadata> next = new TreeMap<>((a, b) ->
-                    a.toString().compareTo(b.toString()));
+            Map<TopicPartition, OffsetAndMetadata> next = new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
             for (ConsumerRecord<String, String> record : records) {
                 producer.send(new ProducerRecord<>(to, record.partition(), record.key(), record.value()));
                 next.put(new TopicPartition(record.topic(), record.partition()),

@@ -98,7 +98,8 @@ final class TransactionOwners {
     }
 
     private List<String> committed(int count) {
-        return Transactions.read(node, TOPIC, 1, "read_committed", count).stream().map(record -> record.value()).toList();
+        return Transactions.read(node, TOPIC, 1, "read_committed", count).stream().map(record -> record.value())
+                .toList();
     }
 
     /** Makes a producer continue the transaction of another one. The client has no API for this. */

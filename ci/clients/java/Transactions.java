@@ -78,7 +78,8 @@ final class Transactions {
             }
         }
         expectEachOnce(read, sent);
-        Check.equal(sent, read(node, OUTPUT, PARTITIONS, "read_committed", sent).size(), "committed records, after the copiers have ended");
+        Check.equal(sent, read(node, OUTPUT, PARTITIONS, "read_committed", sent).size(),
+                "committed records, after the copiers have ended");
         Check.done("copied " + sent + " records exactly once through a stop and a kill, in "
                 + copiers.stream().mapToInt(Copier::committed).sum() + " transactions; "
                 + copiers.stream().mapToInt(Copier::aborted).sum() + " were aborted");
@@ -94,7 +95,7 @@ final class Transactions {
 
     /** Reads a topic until it has this many records, and a moment longer. */
     static List<ConsumerRecord<String, String>> read(Node node, String topic, int partitionCount, String isolation,
-                                                     int count) {
+            int count) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
         try (var consumer = new KafkaConsumer<>(node.properties("isolation.level", isolation, "fetch.max.wait.ms",
                 "100"), new StringDeserializer(), new StringDeserializer())) {

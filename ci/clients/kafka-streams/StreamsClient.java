@@ -137,7 +137,7 @@ public final class StreamsClient {
     }
 
     private static int count(StreamsGroupDescription group,
-                             Function<StreamsGroupMemberAssignment, List<StreamsGroupMemberAssignment.TaskIds>> role) {
+            Function<StreamsGroupMemberAssignment, List<StreamsGroupMemberAssignment.TaskIds>> role) {
         return group.members().stream().flatMap(member -> role.apply(member.assignment()).stream())
                 .mapToInt(tasks -> tasks.partitions().size()).sum();
     }
@@ -197,7 +197,7 @@ public final class StreamsClient {
     }
 
     private static boolean isComplete(String topic, Map<String, List<Long>> expected, Map<String, List<Long>> read,
-                                      boolean exactly) {
+            boolean exactly) {
         return expected.entrySet().stream().allMatch(each -> {
             List<Long> found = read.getOrDefault(each.getKey(), List.of());
             return exactly ? found.size() >= each.getValue().size() : isCovered(topic, each.getValue(), found);
@@ -213,7 +213,7 @@ public final class StreamsClient {
     }
 
     private static void compare(String topic, Map<String, List<Long>> expected, Map<String, List<Long>> read,
-                                boolean exactly) {
+            boolean exactly) {
         Check.equal(expected.keySet(), read.keySet(), "keys of " + topic);
         expected.forEach((key, values) -> {
             List<Long> found = read.get(key);

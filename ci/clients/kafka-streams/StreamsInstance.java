@@ -70,7 +70,8 @@ public final class StreamsInstance {
         numbers.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(WINDOW_MS)))
                 // After a failover, records may be counted again whose windows would have expired by then.
                 .count(Materialized.<String, Long, WindowStore<Bytes, byte[]>>as("counts-store")
-                        .withRetention(Duration.ofDays(1))).toStream()
+                        .withRetention(Duration.ofDays(1)))
+                .toStream()
                 .map((key, count) -> KeyValue.pair(key.key() + "@" + key.window().start(), count)).to(COUNTS);
         numbers.join(builder.<String, Long>table(NAMES), (number, name) -> number * name).to(JOINED);
         numbers.repartition().groupByKey().reduce(Long::sum, Materialized.as("totals-store")).toStream().to(TOTALS);

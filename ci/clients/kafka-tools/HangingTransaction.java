@@ -41,7 +41,7 @@ public final class HangingTransaction {
     }
 
     private static void send(KafkaProducer<String, String> producer, TopicPartition partition, long timestamp,
-                             String value) throws Exception {
+            String value) throws Exception {
         producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), timestamp, null, value)).get();
     }
 

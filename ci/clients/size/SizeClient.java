@@ -99,8 +99,8 @@ final class SizeClient {
     /** A new group reads from the object store, from compacted logs, and from the two nodes that have failed. */
     private void readAgain(Map<TopicPartition, Long> ends) throws Exception {
         admin.electLeaders(ElectionType.PREFERRED, null).all().get();
-        awaitNone("tiered partitions with local records", () ->
-                offsets(SizeTopic.TIERED.partitions(), OffsetSpec.earliestLocal()).entrySet().stream()
+        awaitNone("tiered partitions with local records",
+                () -> offsets(SizeTopic.TIERED.partitions(), OffsetSpec.earliestLocal()).entrySet().stream()
                         .filter(start -> start.getValue() < ends.get(start.getKey())).toList());
         done("the preferred replicas lead, and all tiered records have left their disks");
         int count = new ReadingGroup(cluster, "late-group", "consumer").finish(admin, ends, acknowledged);
@@ -127,7 +127,8 @@ final class SizeClient {
         var names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         return admin.describeTopics(names).allTopicNames().get().values().stream()
                 .flatMap(topic -> topic.partitions().stream().filter(each -> each.isr().size() < cluster.count())
-                        .map(each -> topic.name() + "-" + each.partition())).toList();
+                        .map(each -> topic.name() + "-" + each.partition()))
+                .toList();
     }
 
     private Map<TopicPartition, Long> offsets(Stream<TopicPartition> partitions, OffsetSpec spec) throws Exception {
