@@ -113,6 +113,11 @@ public final class SimNetwork {
         link(from, to).setLatency(minNanos, maxNanos);
     }
 
+    /** Whether two nodes have an open connection. */
+    public boolean areConnected(SimNode one, SimNode other) {
+        return !tcp.between(one.machine(), other.machine()).isEmpty();
+    }
+
     /** Resets all connections between two nodes. */
     public void reset(SimNode one, SimNode other) {
         note(one, other, 2);

@@ -165,9 +165,15 @@ public enum FaultKind {
         };
     }
 
-    /** Whether it often has no effect, because no client reads the damage or the fault budget forbids it. */
-    boolean hitsRarely() {
-        return this == BIT_ROT || this == MISDIRECTED_WRITE || this == LOST_DISK || this == CARELESS_OPERATOR;
+    /** The mean time between two drawn faults, in percent of the usual one. */
+    int gapPercent() {
+        return switch (this) {
+            // The fault budget often forbids the first two at their moment, and rotten bytes often stay unread.
+            case LOST_DISK, CARELESS_OPERATOR, BIT_ROT -> 50;
+            // It lasts until two elections are over, and the next one would be skipped meanwhile.
+            case ISOLATED_LEADER -> 150;
+            default -> 100;
+        };
     }
 
     /** Whether it is a compound fault of clusters. */

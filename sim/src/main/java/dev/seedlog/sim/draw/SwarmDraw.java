@@ -24,7 +24,6 @@ public final class SwarmDraw {
     private static final int DEFAULT_OPEN_FILES = 16_384;
     private static final int MAX_FEW_FILES = 60;
     private static final int SENDS_PER_RUN = 260;
-    private static final int RARE_HITS_SPEEDUP = 3;
     private static final int TRANSACTIONS_PERCENT = 30;
     /** One in so many runs has an authorizer. */
     private static final int AUTHORIZED_RUNS = 3;
@@ -79,8 +78,8 @@ public final class SwarmDraw {
             plan = plan.withTopology(plan.topology().withKafkaPercent(KAFKA_PERCENT));
         }
         plan = QueueDraw.applyTo(plan, root.fork("queues"));
-        plan = plan.withFaults(new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos));
-        return WindowDraw.addTo(plan, root.fork("windows"));
+        List<Fault> faults = new FaultDraw(root.fork("faults"), mix, FaultTargets.of(plan)).draw(durationNanos);
+        return WindowDraw.addTo(plan.withFaults(PossibleFaults.of(plan, faults)), root.fork("windows"));
     }
 
     /** Adds the configurations that the fault budget does not depend on. */
@@ -92,11 +91,10 @@ public final class SwarmDraw {
             // With one batch per fetch, the logs of the voters differ more often.
             node.put("controller.quorum.fetch.max.bytes", "1");
         }
-        if (plan.topology().replicas() > 1 && mix.mean(FaultKind.BIT_ROT) > 0) {
-            // Only batches below the checkpointed recovery point are damaged.
-            node.put("log.flush.offset.checkpoint.interval.ms", "2000");
-        }
         drawRareSettings(root.fork("rare settings"), node);
+        if (mix.mean(FaultKind.BIT_ROT) > 0 || mix.mean(FaultKind.MISDIRECTED_WRITE) > 0) {
+            drawForDamage(root.fork("damage"), node);
+        }
         drawSnapshots(root.fork("snapshots"), node);
         if (root.fork("authorizer").nextInt(AUTHORIZED_RUNS) == 0) {
             // Nodes and other clients do not log in, and may do everything.
@@ -117,6 +115,15 @@ public final class SwarmDraw {
             node.put(RunSettings.QUOTA_WINDOWS, "2");
         }
         return plan.settings().with(node);
+    }
+
+    /** Only batches below the checkpointed recovery point are damaged, and often only the scrubber reads them. */
+    private static void drawForDamage(RandomSource random, Map<String, String> node) {
+        node.put("log.flush.offset.checkpoint.interval.ms", "2000");
+        node.put("log.initial.task.delay.ms", "100");
+        if (random.nextInt(4) > 0) {
+            node.put("seedlog.scrub.pause.ms", "1000");
+        }
     }
 
     private static WorkloadPlan drawWorkload(RandomSource root, Plan plan) {
@@ -255,7 +262,7 @@ public final class SwarmDraw {
             long other = SECOND * between(6, 40);
             boolean wanted = chance(each.isOfClusters() ? 50 : 35);
             if (wanted && !each.lasting() && each != FaultKind.KILL && each != FaultKind.POWER_CUT) {
-                means.put(each, each.hitsRarely() ? other / RARE_HITS_SPEEDUP : other);
+                means.put(each, other * each.gapPercent() / 100);
             }
         }
         Map<FaultKind, Integer> lasting = Map.of(FaultKind.RARE_PATHS, world.buggifyPermille(),

@@ -5,6 +5,7 @@ import dev.seedlog.sim.draw.FaultDraw;
 import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -25,10 +26,18 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
         return several.size() == 1 ? several.get(0) : several.get(random.nextInt(several.size()));
     }
 
-    /** A random client or other node. */
+    /** All elements, beginning with a random one. A fault takes the first that suits it. */
+    static <T> List<T> rotated(List<T> several, RandomSource random) {
+        List<T> all = new ArrayList<>(several);
+        Collections.rotate(all, random.nextInt(Math.max(1, all.size())));
+        return all;
+    }
+
+    /** A random client or other node; if possible, one that is connected to the node. */
     SimNode peer(SimNode node, RandomSource random) {
         List<SimNode> peers = peers(node);
-        return peers.get(random.nextInt(peers.size()));
+        List<SimNode> connected = peers.stream().filter(peer -> world.network().areConnected(node, peer)).toList();
+        return one(connected.isEmpty() ? peers : connected, random);
     }
 
     /** All clients and other nodes. */

@@ -192,20 +192,16 @@ public final class LogDamage {
 
     /** Flips a bit of a file that can be rebuilt, or writes zeros into it. */
     private void flipDerived(long nanos, RandomSource random) {
-        List<TopicPartition> partitions = recorder.partitions();
-        if (partitions.isEmpty()) {
-            return;
-        }
-        String directory = server.directoryOf(partitions.get(random.nextInt(partitions.size())));
-        List<String> names = directory == null ? List.of() : derived(directory);
-        if (names.isEmpty()) {
-            return;
-        }
-        String name = names.get(random.nextInt(names.size()));
-        FileFault fault = FileFault.draw(name, disk().content(directory + "/" + name), IN_PLACE, random);
-        if (fault != null) {
-            Runnable repair = fault.inject(disk(), directory + "/" + name, null);
-            begin(FaultKind.BIT_ROT, nanos, new DamagedBatches(List.of(), repair));
+        for (TopicPartition partition : FaultSite.rotated(recorder.partitions(), random)) {
+            String directory = server.directoryOf(partition);
+            for (String name : FaultSite.rotated(directory == null ? List.of() : derived(directory), random)) {
+                FileFault fault = FileFault.draw(name, disk().content(directory + "/" + name), IN_PLACE, random);
+                if (fault != null) {
+                    Runnable repair = fault.inject(disk(), directory + "/" + name, null);
+                    begin(FaultKind.BIT_ROT, nanos, new DamagedBatches(List.of(), repair));
+                    return;
+                }
+            }
         }
     }
 
@@ -249,25 +245,33 @@ public final class LogDamage {
 
     /** Draws a segment that may be damaged; null if there is none. */
     private @Nullable Segment drawSegment(RandomSource random) {
-        List<TopicPartition> partitions = recorder.partitions();
-        if (partitions.isEmpty() || !server.node().running() || !budget.allowsDamagedLog(server)) {
+        if (!server.node().running() || !budget.allowsDamagedLog(server)) {
             return null;
         }
-        TopicPartition partition = partitions.get(random.nextInt(partitions.size()));
-        String directory = server.directoryOf(partition);
-        List<String> names = directory == null ? List.of() : disk().names(directory, false).stream()
-                .filter(name -> name.endsWith(SEGMENT_SUFFIX)).toList();
-        if (names.isEmpty()) {
-            return null;
+        for (TopicPartition partition : FaultSite.rotated(recorder.partitions(), random)) {
+            String directory = server.directoryOf(partition);
+            Segment segment = directory == null ? null : drawSegment(partition, directory, random);
+            if (segment != null) {
+                return segment;
+            }
         }
-        String path = directory + "/" + names.get(random.nextInt(names.size()));
-        List<Batch> batches = batches(path);
-        if (site.nodes().size() > 1 || server.node().incarnation() > 1) {
-            // The node may still be recovering its logs, even long after its start.
-            long recoveryPoint = recoveryPoint(partition, requireNonNull(directory));
-            batches.removeIf(batch -> batch.baseOffset >= recoveryPoint);
+        return null;
+    }
+
+    private @Nullable Segment drawSegment(TopicPartition partition, String directory, RandomSource random) {
+        // The node may still be recovering its logs, even long after its start.
+        boolean mayRecover = site.nodes().size() > 1 || server.node().incarnation() > 1;
+        long limit = mayRecover ? recoveryPoint(partition, directory) : Long.MAX_VALUE;
+        List<String> names = disk().names(directory, false).stream()
+                .filter(name -> name.endsWith(SEGMENT_SUFFIX) && LogFileNames.offsetOf(name) < limit).toList();
+        for (String name : FaultSite.rotated(names, random)) {
+            List<Batch> batches = batches(directory + "/" + name);
+            batches.removeIf(batch -> batch.baseOffset >= limit);
+            if (!batches.isEmpty()) {
+                return new Segment(partition, directory, directory + "/" + name, batches);
+            }
         }
-        return batches.isEmpty() ? null : new Segment(partition, requireNonNull(directory), path, batches);
+        return null;
     }
 
     private List<Batch> batches(String path) {

@@ -52,7 +52,7 @@ final class NetworkFaults {
     FaultOutcome halfOpen(SimNode node, RandomSource random) {
         site.somePeers(node, random).forEach(peer -> network().silence(peer, node));
         // Bytes that are sent from now on show the effect.
-        return site.episodes().begin(FaultKind.HALF_OPEN, FaultSite.duration(random, SEEN_WITHIN_MS), () -> {});
+        return site.episodes().begin(FaultKind.HALF_OPEN, SEEN_WITHIN_MS * FaultSite.MILLI, () -> {});
     }
 
     FaultOutcome refuse(SimNode node, long nanos, RandomSource random) {

@@ -18,6 +18,10 @@ public final class Totals {
         POLLED_RECORDS("polled records"),
         /** Completed client operations. */
         OPERATIONS("client operations"),
+        /** The faults in the plans. */
+        FAULTS_PLANNED("faults planned"),
+        /** Those that were skipped, hit nothing or stayed incomplete. */
+        FAULTS_MISSED("faults missed"),
         /** Power failures in runs within the fault budget. */
         CUTS_WITHIN_BUDGET("power cuts within the budget"),
         /** Power failures in runs beyond the fault budget. */

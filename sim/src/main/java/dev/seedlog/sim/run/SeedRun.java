@@ -80,6 +80,8 @@ public final class SeedRun {
             sums.addNodes(cluster.servers(), recorder.partitions());
             sums.addWorld(cluster.world());
             result.totals().add(Totals.Count.DEAD_LETTERS, cluster.oracle().deadLetters());
+            result.totals().add(Totals.Count.FAULTS_PLANNED, plan.faults().size());
+            result.totals().add(Totals.Count.FAULTS_MISSED, result.missedFaults().size());
             return result;
         } finally {
             workload.close();
