@@ -49,20 +49,22 @@
     <agrona.version>2.6.0</agrona.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.9.1</asm.version>
-    <byte-buddy.version>1.18.14</byte-buddy.version>
-    <checkstyle.version>12.1.0</checkstyle.version>
+    <asm.version>9.11.1</asm.version>
+    <byte-buddy.version>1.18.17</byte-buddy.version>
+    <!-- Version 13 needs JDK 21. -->
+    <checkstyle.version>12.3.1</checkstyle.version>
     <edn.version>0.7.1</edn.version>
     <!-- The last version that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
-    <jackson.version>2.21.8</jackson.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jackson.version>2.23.0</jackson.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.13.4</junit.version>
+    <!-- The test kit is compiled with JUnit 5, so that it runs with 5 and 6. -->
+    <junit.version>5.14.5</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <lz4.version>1.12.1</lz4.version>
+    <lz4.version>1.14.1</lz4.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- The version that Kafka's jars use in our tests. -->
     <pcollections.version>4.0.2</pcollections.version>
@@ -71,11 +73,11 @@
     <re2j.version>1.8</re2j.version>
     <!-- The version that Kafka's jars use in our tests. -->
     <hash4j.version>0.22.0</hash4j.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <spring.version>7.1.0</spring.version>
     <spring-kafka.version>4.2.0</spring-kafka.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-1</zstd.version>
 
     <!-- Agrona needs the add-opens on every JVM that touches one of its buffers. -->
     <!-- Test JVMs end before the second compiler pays off: without it they take half of the CPU time. -->
@@ -220,14 +222,12 @@
         <version>${edn.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-core</artifactId>
+        <!-- Kafka's jars bring further modules of Jackson into our tests, and all must have one version. -->
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>
@@ -292,7 +292,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <proc>none</proc>
@@ -306,17 +306,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -325,22 +325,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.6.4</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>de.thetaphi</groupId>
@@ -548,7 +548,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.4.0</version>
             <executions>
               <execution>
                 <goals>
@@ -580,12 +580,12 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-install-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
           </plugin>
         </plugins>
       </build>

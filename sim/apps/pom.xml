@@ -16,7 +16,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <clients.version>${kafka.version}</clients.version>
-    <h2.version>2.3.232</h2.version>
+    <h2.version>2.5.252</h2.version>
     <forkCount>1</forkCount>
   </properties>
 

@@ -24,7 +24,7 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>3.27.3</version>
+      <version>3.27.7</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -40,14 +40,14 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <testIncludes>example/*.java,example/${package}/*.java</testIncludes>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.6.1</version>
       </plugin>
     </plugins>
   </build>
@@ -90,7 +90,7 @@
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-streams</artifactId>
-          <version>4.3.1</version>
+          <version>4.4.0</version>
         </dependency>
       </dependencies>
     </profile>
@@ -181,12 +181,12 @@
         <dependency>
           <groupId>io.projectreactor.kafka</groupId>
           <artifactId>reactor-kafka</artifactId>
-          <version>1.3.23</version>
+          <version>1.3.25</version>
         </dependency>
         <dependency>
           <groupId>io.projectreactor</groupId>
           <artifactId>reactor-core</artifactId>
-          <version>3.7.6</version>
+          <version>3.9.0</version>
         </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
@@ -204,7 +204,7 @@
         <dependency>
           <groupId>io.confluent.parallelconsumer</groupId>
           <artifactId>parallel-consumer-core</artifactId>
-          <version>0.5.3.1</version>
+          <version>0.5.3.3</version>
         </dependency>
       </dependencies>
     </profile>
@@ -217,7 +217,7 @@
         <dependency>
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-connectors-kafka_2.13</artifactId>
-          <version>1.1.0</version>
+          <version>1.2.0</version>
         </dependency>
       </dependencies>
     </profile>
@@ -230,12 +230,12 @@
         <dependency>
           <groupId>org.apache.avro</groupId>
           <artifactId>avro</artifactId>
-          <version>1.12.1</version>
+          <version>1.12.2</version>
         </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-clients</artifactId>
-          <version>4.3.1</version>
+          <version>4.4.0</version>
         </dependency>
       </dependencies>
     </profile>
