@@ -23,6 +23,7 @@ public final class SimNode {
     @LateInit
     private ProcessShards shards;
     private int incarnation;
+    private boolean isStopRequested;
 
     /** A node that is not started yet. {@code probes} returns the probes of its program. */
     SimNode(SimContext context, TcpNetwork network, SimMachine machine, String name, int index,
@@ -89,6 +90,7 @@ public final class SimNode {
         }
         machine.powerOn();
         incarnation++;
+        isStopRequested = false;
         process = new SimProcess(context, machine, name, index, incarnation, shardCount);
         shards = new ProcessShards(context, process);
         shards.start(program, network, probes);
@@ -97,6 +99,7 @@ public final class SimNode {
     /** Requests a clean shutdown from each shard. Ignored if the process is not running. */
     public void stop() {
         if (running()) {
+            isStopRequested = true;
             shards.stop();
         }
     }
@@ -193,6 +196,11 @@ public final class SimNode {
     /** Whether the process is running. */
     public boolean running() {
         return process != null && process.alive();
+    }
+
+    /** Whether the process is running, and was asked to shut down. */
+    public boolean stopping() {
+        return running() && isStopRequested;
     }
 
     /** Whether the process is paused. */

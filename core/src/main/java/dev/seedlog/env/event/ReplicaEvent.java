@@ -47,6 +47,15 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
+    /** The leader proposes the current ISR, so that the controller confirms its leadership. */
+    record ProposedSameIsr(TopicPartition partition, int brokerId) implements ReplicaEvent {
+
+        @Override
+        public void log(Logger to) {
+            to.debug("Partition {}: leader {} asks the controller to confirm its leadership", partition, brokerId);
+        }
+    }
+
     /** A replica has fewer records than it had. */
     record ReportedIncomplete(TopicPartition partition, int brokerId, String reason) implements ReplicaEvent {
         @Override

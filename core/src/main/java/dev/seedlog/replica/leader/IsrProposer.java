@@ -65,6 +65,7 @@ final class IsrProposer {
     /** Sends a request if none is in flight. The response to an earlier one does not count, since it may be as old. */
     void checkLeadership() {
         if (confirmedChecks < requestedChecks && !replicas().isProposing() && !leader.isEpochEnded()) {
+            log.probes().report(LOG, new ReplicaEvent.ProposedSameIsr(log.partition(), context.brokerId()));
             propose(replicas().unchanged());
         }
     }

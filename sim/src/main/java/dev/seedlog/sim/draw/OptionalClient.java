@@ -2,6 +2,7 @@ package dev.seedlog.sim.draw;
 
 import dev.seedlog.client.ClientSettings;
 import dev.seedlog.env.NodeProgram;
+import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.sim.workload.acl.GuestUser;
 import dev.seedlog.sim.workload.admin.TopicUserProgram;
 import dev.seedlog.sim.workload.client.Workload;
@@ -14,6 +15,7 @@ import dev.seedlog.sim.workload.quota.QuotaProgram;
 import dev.seedlog.sim.workload.security.GuestProgram;
 import dev.seedlog.sim.workload.security.PasswordProgram;
 import dev.seedlog.sim.workload.streams.StreamsProgram;
+import dev.seedlog.sim.workload.stubborn.StubbornProgram;
 import java.util.Arrays;
 import java.util.List;
 
@@ -34,7 +36,9 @@ public enum OptionalClient {
     /** Runs the threads of a streams group. */
     STREAMS(StreamsProgram.NAME),
     /** Decommissions, adds and restarts brokers, with settings for the balancer and a spare broker. */
-    BALANCER(BalancerProgram.NAME);
+    BALANCER(BalancerProgram.NAME),
+    /** Never revokes, joins again, syncs, or ends its transaction. */
+    STUBBORN(StubbornProgram.NAME);
 
     private final String id;
 
@@ -62,6 +66,8 @@ public enum OptionalClient {
             case QUOTA -> new QuotaProgram(workload, client);
             case DIRECTORY_MOVER -> new DirectoryMover(workload, client, plan.settings().logDirs());
             case BALANCER -> new BalancerProgram(workload, client, ClusterDraw.shape(plan.topology()));
+            case STUBBORN -> new StubbornProgram(workload, client,
+                    plan.settings().features().levels().containsKey(SupportedFeatures.GROUP));
             case STREAMS -> new StreamsProgram(workload, client,
                     Integer.parseInt(plan.settings().node().get(StreamsProgram.STANDBY_REPLICAS)));
         };
@@ -75,6 +81,7 @@ public enum OptionalClient {
             case QUOTA -> plan.settings().node().containsKey(RunSettings.QUOTA_WINDOWS);
             case DIRECTORY_MOVER -> plan.settings().logDirs().size() > 1;
             case BALANCER -> BalancerDraw.isIn(plan.topology());
+            case STUBBORN -> plan.settings().node().containsKey(StubbornProgram.ABORT_INTERVAL_MS);
             case STREAMS -> plan.settings().node().containsKey(StreamsProgram.STANDBY_REPLICAS)
                     && StreamsProgram.sourceIn(plan.workload()).isPresent();
         };

@@ -6,6 +6,7 @@ import dev.seedlog.metadata.ClusterFeatures;
 import dev.seedlog.sim.workload.hostile.StateFlood;
 import dev.seedlog.sim.workload.plan.ClusterPlan;
 import dev.seedlog.sim.workload.plan.WorkloadPlan;
+import dev.seedlog.sim.workload.stubborn.StubbornProgram;
 import dev.seedlog.simworld.SimOptions;
 import java.util.EnumMap;
 import java.util.List;
@@ -29,6 +30,9 @@ public final class SwarmDraw {
     private static final int AUTHORIZED_RUNS = 3;
     /** In one of so many runs, clients have quotas. */
     private static final int QUOTA_RUNS = 4;
+    /** One in so many runs within the fault budget has stubborn clients. */
+    private static final int STUBBORN_RUNS = 5;
+
     /** One in so many runs has tiered storage. */
     private static final int TIERED_RUNS = 3;
     /** In one of so many clusters without tiered storage, nodes imitate Kafka. */
@@ -113,6 +117,9 @@ public final class SwarmDraw {
         if (root.fork("quotas").nextInt(QUOTA_RUNS) == 0) {
             // With two windows, clients accumulate the unused quota of a second.
             node.put(RunSettings.QUOTA_WINDOWS, "2");
+        }
+        if (!plan.settings().beyondBudget() && root.fork("stubborn clients").nextInt(STUBBORN_RUNS) == 0) {
+            node.put(StubbornProgram.ABORT_INTERVAL_MS, "1000");
         }
         return plan.settings().with(node);
     }

@@ -3,6 +3,7 @@ package dev.seedlog.sim.driver;
 import dev.seedlog.base.InvariantViolation;
 import dev.seedlog.env.event.CoordinatorEvent;
 import dev.seedlog.env.event.Event;
+import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.env.event.ShareEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.metadata.ClusterChanges;
@@ -75,6 +76,10 @@ final class ClusterRun {
 
     private void onEvent(String node, Event event) {
         oracle.onEvent(node, event);
+        if (event instanceof ReplicaEvent.ProposedSameIsr) {
+            // This proposal changes nothing, so it explains no violation.
+            return;
+        }
         // The timeline takes these from the committed metadata, because a controller may die before it reports them.
         if (!(event instanceof MetadataChange.OfBroker || event instanceof MetadataChange.OfPartition)) {
             add(node, event);

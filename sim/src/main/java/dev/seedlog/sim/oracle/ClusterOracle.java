@@ -41,6 +41,7 @@ public final class ClusterOracle {
     private final QuorumWatch quorum;
     private final ReplicaWatch replicas;
     private final DecisionWatches decisions;
+    private final DeadlineWatches deadlines;
     private final RecoveryCheck recovery;
     private final StoreAudit store;
     private final EventRate rate;
@@ -68,10 +69,12 @@ public final class ClusterOracle {
                         .isPresent());
         replicas = new ReplicaWatch(world, cluster, recorder);
         decisions = new DecisionWatches(world, cluster, recorder);
+        deadlines = new DeadlineWatches(world, cluster, recorder);
+        replicas.observeHighWatermarks(deadlines::onHighWatermark);
         replicas.observe(new RecordEvents((node, record) -> {
             decisions.onCommitted(record);
             events.onEvent(node, record);
-        }));
+        }, deadlines));
         if (BalancerDraw.isIn(plan.topology())) {
             throttles = new ThrottleWatch(recorder);
             decisions.observeMetadata(throttles);
@@ -86,6 +89,7 @@ public final class ClusterOracle {
     /** Judges an event of a node, in the middle of its turn. */
     public void onEvent(String node, Event event) {
         mayHaveGaps |= event instanceof RepairEvent.GaveUpRange;
+        cluster.named(node).ifPresent(server -> deadlines.onEvent(server, event));
         if (event instanceof MachineEvent.FileChanged file) {
             decisions.onFault(node, file.path());
         } else if (event instanceof MachineEvent.ObjectChanged object) {

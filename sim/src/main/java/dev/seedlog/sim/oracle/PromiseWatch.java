@@ -75,7 +75,7 @@ final class PromiseWatch {
                         Promise.marker(Subject.producer(marker.producerId(), marker.producerEpoch()), partition)));
     }
 
-    private static boolean isSuccess(WireMessage response) {
+    static boolean isSuccess(WireMessage response) {
         boolean[] hasError = {false};
         response.countErrors(code -> hasError[0] |= code != ErrorCode.NONE.code());
         return !hasError[0];

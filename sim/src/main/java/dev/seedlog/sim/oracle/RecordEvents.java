@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordEvents implements ReplicaWatch.Observer {
 
     private final WorldObserver events;
+    private final RecordObserver records;
     private final GroupRecordCodec groups = new GroupRecordCodec();
     private final TransactionRecordCodec transactions = new TransactionRecordCodec();
     /** The transactional ids by producer id. */
@@ -68,7 +69,16 @@ final class RecordEvents implements ReplicaWatch.Observer {
     private record Position(int leaderEpoch, long offset) {
     }
 
-    RecordEvents(WorldObserver events) {
+    /** Observes each committed record of a coordinator once. */
+    interface RecordObserver {
+
+        void onCommitted(GroupRecord record);
+
+        void onCommitted(TransactionRecord record);
+    }
+
+    RecordEvents(WorldObserver events, RecordObserver records) {
+        this.records = records;
         this.events = events;
     }
 
@@ -126,6 +136,7 @@ final class RecordEvents implements ReplicaWatch.Observer {
         if (record == null) {
             return null;
         }
+        records.onCommitted(record);
         Subject subject = Subject.transaction(record.transactionalId());
         if (record.value() == null) {
             return new Note(subject, "expired");
@@ -141,6 +152,7 @@ final class RecordEvents implements ReplicaWatch.Observer {
         if (record == null) {
             return null;
         }
+        records.onCommitted(record);
         if (record.key() instanceof OffsetCommitKey key && !key.topic().isEmpty()) {
             TopicPartition partition = new TopicPartition(key.topic(), key.partition());
             return record.value() instanceof OffsetCommitValue value

@@ -59,6 +59,7 @@ public final class ReplicaWatch implements LogObserver {
     private final Set<Leader> leaders = new HashSet<>();
     private final Set<String> deletableTopics = new HashSet<>();
     private final List<Observer> observers = new ArrayList<>();
+    private HighWatermarkObserver highWatermarks = (server, partition, offset) -> {};
     private boolean broken;
 
     /** Observes the contents of all logs. */
@@ -67,6 +68,12 @@ public final class ReplicaWatch implements LogObserver {
         /** A node has a committed record, which may have been reported before. */
         void committed(String node, Uuid topicId, TopicPartition partition, RecordReader record);
 
+    }
+
+    /** Observes the high watermark of each replica. */
+    interface HighWatermarkObserver {
+
+        void onHighWatermark(ServerNode server, TopicPartition partition, long offset);
     }
 
     private record Leader(SimNode node, int incarnation, Uuid topicId, TopicPartition partition) {
@@ -111,6 +118,11 @@ public final class ReplicaWatch implements LogObserver {
     /** Adds an observer. */
     public void observe(Observer observer) {
         observers.add(observer);
+    }
+
+    /** Sets the observer of high watermarks. It is called after those of the records below. */
+    void observeHighWatermarks(HighWatermarkObserver observer) {
+        highWatermarks = observer;
     }
 
     /** Whether the observers get the records of a topic in the turn that commits them. Others may lag. */
@@ -222,6 +234,7 @@ public final class ReplicaWatch implements LogObserver {
             }
             log.advance(highWatermark, Nanos.toMillis(world.nowNanos()));
         }
+        cluster.on(node).ifPresent(server -> highWatermarks.onHighWatermark(server, partition, highWatermark));
         if (highWatermark > log.endOffset) {
             Change change = change(node, topicId, directory);
             change.highWatermark = Math.max(change.highWatermark, highWatermark);
@@ -402,7 +415,7 @@ public final class ReplicaWatch implements LogObserver {
     }
 
     /** The partition of a log, or null for a future replica, which clients cannot read. */
-    private static @Nullable TopicPartition partition(String directory) {
+    static @Nullable TopicPartition partition(String directory) {
         return LogFileNames.partitionOf(directory.substring(directory.lastIndexOf('/') + 1));
     }
 }

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.histories.F;
-import dev.seedlog.histories.KeyProfile;
 import dev.seedlog.histories.Op;
 import dev.seedlog.histories.OpType;
 import dev.seedlog.histories.OpValue;
@@ -150,7 +149,7 @@ final class ShareWatch implements ReplicaWatch.Observer {
 
     private void addDecisions(ShareValue.Acks sent, OpType type, Map<Letter, ShareValue.AckType> decisions) {
         TopicPartition partition = requireNonNull(recorder.shares().partitionsOf(sent.group()).get(sent.key())).name();
-        if (recorder.cleanupOf(partition.topic()) == KeyProfile.Cleanup.NONE) {
+        if (recorder.keepsAllRecords(partition.topic())) {
             for (ShareValue.Ack ack : sent.acks()) {
                 Letter letter = new Letter(sent.group(), partition, ack.offset());
                 if (ack.type() == ShareValue.AckType.ACCEPT) {

@@ -35,8 +35,27 @@ public final class WireTap implements IoObserver {
     private final int maxFrameBytes;
     private final Consumer<Exchange> receiver;
     private final Long2ObjectHashMap<Tap> taps = new Long2ObjectHashMap<>();
-    private final Deque<Exchange> sent = new ArrayDeque<>();
+    private final Deque<Runnable> due = new ArrayDeque<>();
+    private @Nullable RequestObserver requests;
     private String sender = "";
+
+    /**
+     * A request of any API that its receiver has read.
+     *
+     * @param api null for an unknown key
+     * @param message null if it is not decoded
+     */
+    record Received(String sender, String receiver, @Nullable Api api, @Nullable WireMessage message) {
+    }
+
+    /** Observes the time in which a node may process a request. */
+    interface RequestObserver {
+
+        void onReceived(Received request);
+
+        /** The response is sent, or never will be. This call precedes the {@link Exchange} with the response. */
+        void onFinished(Received request);
+    }
 
     /** Decodes the messages of these APIs that have at most {@code maxFrameBytes}. */
     public WireTap(SimWorld world, Set<Api> apis, int maxFrameBytes, Consumer<Exchange> receiver) {
@@ -46,27 +65,60 @@ public final class WireTap implements IoObserver {
         this.receiver = receiver;
     }
 
+    /** Sets the observer of the requests in progress. */
+    WireTap observeRequests(RequestObserver observer) {
+        requests = observer;
+        return this;
+    }
+
     @Override
     public void onSent(long connection, boolean byOpener, String from, String to, byte[] bytes) {
         Tap tap = taps.get(connection);
         if (tap == null) {
-            Deque<Pending> pending = new ArrayDeque<>();
-            tap = new Tap(new FrameSplitter(new Requests(pending)), new FrameSplitter(new Responses(pending)));
+            tap = byOpener ? new Tap(from, to) : new Tap(to, from);
             taps.put(connection, tap);
         }
         sender = from;
-        (byOpener ? tap.requests : tap.responses).add(bytes);
+        (byOpener ? tap.requestFrames : tap.responseFrames).add(bytes);
+    }
+
+    @Override
+    public void onRead(long connection, boolean byOpener, int lengthBytes) {
+        RequestObserver observer = requests;
+        Tap tap = byOpener && observer != null ? taps.get(connection) : null;
+        if (tap == null || observer == null) {
+            return;
+        }
+        tap.readBytes += lengthBytes;
+        for (Pending each : tap.pending) {
+            if (each.received == null && each.endBytes <= tap.readBytes) {
+                Received request = new Received(tap.opener, tap.acceptor, each.api,
+                        each.decoded == null ? null : each.decoded.request());
+                each.received = request;
+                due.add(() -> observer.onReceived(request));
+            }
+        }
+    }
+
+    private void finish(Pending pending) {
+        Received request = pending.received;
+        if (request != null) {
+            due.add(() -> requireNonNull(requests).onFinished(request));
+        }
     }
 
     @Override
     public void onClosed(long connection) {
-        taps.remove(connection);
+        Tap tap = taps.remove(connection);
+        if (tap != null) {
+            tap.pending.forEach(this::finish);
+        }
     }
 
     @Override
     public void afterEvent() {
-        while (!sent.isEmpty()) {
-            receiver.accept(sent.remove());
+        while (!due.isEmpty()) {
+            due.remove().run();
         }
     }
 
@@ -80,15 +132,49 @@ public final class WireTap implements IoObserver {
         }
     }
 
-    private record Tap(FrameSplitter requests, FrameSplitter responses) {
+    /** A connection. */
+    private final class Tap {
+
+        private final String opener;
+        private final String acceptor;
+        private final Deque<Pending> pending = new ArrayDeque<>();
+        private final FrameSplitter requestFrames = new FrameSplitter(new Requests(pending));
+        private final FrameSplitter responseFrames = new FrameSplitter(new Responses(pending));
+
+        /** The bytes of requests that the acceptor has read. */
+        private long readBytes;
+
+        Tap(String opener, String acceptor) {
+            this.opener = opener;
+            this.acceptor = acceptor;
+        }
     }
 
     /** A request without a response yet. Most are not decoded. */
-    private record Pending(int correlationId, short version, @Nullable Exchange decoded) {
+    private static final class Pending {
+
+        private final @Nullable Api api;
+        private final short version;
+        private final int correlationId;
+        private final @Nullable Exchange decoded;
+
+        /** The position of its end among the bytes of all requests of the connection. */
+        private final long endBytes;
+
+        private @Nullable Received received;
+
+        Pending(ByteBuffer head, @Nullable Exchange decoded, long endBytes) {
+            this.api = Api.forId(head.getShort(0));
+            this.version = head.getShort(Short.BYTES);
+            this.correlationId = head.getInt(2 * Short.BYTES);
+            this.decoded = decoded;
+            this.endBytes = endBytes;
+        }
     }
 
     private final class Requests implements FrameSplitter.Receiver {
         private final Deque<Pending> pending;
+        private long endBytes;
 
         Requests(Deque<Pending> pending) {
             this.pending = pending;
@@ -96,6 +182,7 @@ public final class WireTap implements IoObserver {
 
         @Override
         public boolean wants(ByteBuffer head, int sizeBytes) {
+            endBytes += Integer.BYTES + (long) sizeBytes;
             if (sizeBytes < FrameSplitter.HEAD_BYTES) {
                 return false;
             }
@@ -118,9 +205,9 @@ public final class WireTap implements IoObserver {
         }
 
         private void add(ByteBuffer head, @Nullable Exchange decoded) {
-            pending.add(new Pending(head.getInt(2 * Short.BYTES), head.getShort(Short.BYTES), decoded));
+            pending.add(new Pending(head, decoded, endBytes));
             if (decoded != null) {
-                sent.add(decoded);
+                due.add(() -> receiver.accept(decoded));
             }
         }
     }
@@ -138,6 +225,9 @@ public final class WireTap implements IoObserver {
         public boolean wants(ByteBuffer head, int sizeBytes) {
             do {
                 current = sizeBytes < Integer.BYTES ? null : pending.poll();
+                if (current != null) {
+                    finish(current);
+                }
             } while (current != null && current.correlationId != head.getInt(0));
             return current != null && current.decoded != null && sizeBytes <= maxFrameBytes;
         }
@@ -151,7 +241,8 @@ public final class WireTap implements IoObserver {
                 return asked.api().readResponse(in, version);
             });
             if (response != null) {
-                sent.add(new Exchange(sender, asked.api(), asked.requestNanos(), asked.request(), response));
+                Exchange exchange = new Exchange(sender, asked.api(), asked.requestNanos(), asked.request(), response);
+                due.add(() -> receiver.accept(exchange));
             }
         }
     }

@@ -258,7 +258,37 @@ enum CheckBug {
                     PlantedBalancerBugs.NoBrokerLeadsLast.class)),
     /** The balancer keeps the goal of a replication factor that it has reached. */
     GOAL_NEVER_REMOVED("no-progress", VerdictOfSeed.ALL,
-            Bug.in("controller.balance.GoalCompletion", "completeFactor/2", PlantedBugs.Nothing.class));
+            Bug.in("controller.balance.GoalCompletion", "completeFactor/2", PlantedBugs.Nothing.class)),
+    /** The controller fences a silent broker after three session timeouts. */
+    FENCED_LATE("missed-deadline", VerdictOfSeed.ALL,
+            Bug.in("controller.call.ControllerSettings", "sessionTimeoutNanos/0", PlantedTimerBugs.NanosTripled.class)),
+    /** A quorum leader without a majority resigns three times too late. */
+    RESIGNED_LATE("missed-deadline", "controller-chain",
+            Bug.in("raft.RaftTimeouts", "checkQuorumNanos/0", PlantedTimerBugs.NanosTripled.class)),
+    /** A follower may lag for three times replica.lag.time.max.ms. */
+    ISR_SHRUNK_LATE("missed-deadline", "isolated-leader",
+            Bug.in("replica.leader.FollowerProgress", "isCaughtUp/3", PlantedTimerBugs.LagTripled.class)),
+    /** A silent member of a consumer, streams or share group stays for three session timeouts. */
+    SESSION_EXPIRED_LATE("missed-deadline", VerdictOfSeed.NONE,
+            Bug.in("group.modern.GroupDraft", "start/2", PlantedTimerBugs.SessionTripled.class)),
+    /** A member that does not revoke stays for three rebalance timeouts. */
+    REVOCATION_AWAITED_TOO_LONG("missed-deadline", VerdictOfSeed.NONE,
+            Bug.in("group.modern.GroupDraft", "start/2", PlantedTimerBugs.RevocationTripled.class)),
+    /** A silent member of a classic group stays for three session timeouts. */
+    CLASSIC_SESSION_EXPIRED_LATE("missed-deadline", VerdictOfSeed.NONE,
+            Bug.in("group.classic.Rebalance", "startTimer/4", PlantedTimerBugs.SessionTripled.class)),
+    /** A classic group waits three rebalance timeouts for its members to join. */
+    JOIN_AWAITED_TOO_LONG("missed-deadline", VerdictOfSeed.NONE,
+            Bug.in("group.classic.Rebalance", "startTimer/4", PlantedTimerBugs.JoinTripled.class)),
+    /** A classic group waits three rebalance timeouts for its members to sync. */
+    SYNC_AWAITED_TOO_LONG("missed-deadline", VerdictOfSeed.NONE,
+            Bug.in("group.classic.Rebalance", "startTimer/4", PlantedTimerBugs.SyncTripled.class)),
+    /** A transaction stays open for three times its timeout. */
+    ABORTED_LATE("missed-deadline", VerdictOfSeed.NONE,
+            Bug.in("txn.Transactions", "isTimedOut/2", PlantedTimerBugs.TransactionTimeoutTripled.class)),
+    /** A lock expires after three times its duration. */
+    LOCK_EXPIRED_LATE("missed-deadline", VerdictOfSeed.NONE,
+            Bug.in("share.DeliveryRules", "lockDeadlineNanos/1", PlantedTimerBugs.LockTripled.class));
 
     private final String check;
     private final String faults;
@@ -275,6 +305,9 @@ enum CheckBug {
         Plan plan = SwarmDraw.draw(seed);
         return switch (this) {
             case UNKNOWN_EPOCH_SHARED, FETCHED_EPOCH_UNTOLD -> plan.topology().replicas() > 1;
+            case FENCED_LATE -> !plan.topology().isSole();
+            case REVOCATION_AWAITED_TOO_LONG, JOIN_AWAITED_TOO_LONG, SYNC_AWAITED_TOO_LONG, ABORTED_LATE ->
+                    OptionalClient.of(plan).contains(OptionalClient.STUBBORN);
             case ANY_CONTROLLER_CHECKS -> plan.topology().nodes().controllers().size() > 1
                     && OptionalClient.of(plan).contains(OptionalClient.GUEST);
             case BALANCED_ONTO_LEAVING, SUCCESSOR_NOT_AWAITED, UNREGISTERED_WITH_REPLICAS, FOREIGN_RATE_REPLACED,

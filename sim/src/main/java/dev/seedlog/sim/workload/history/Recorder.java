@@ -196,8 +196,13 @@ public final class Recorder {
     }
 
     /** The cleanup policy of a topic of the workload. */
-    public KeyProfile.Cleanup cleanupOf(String topic) {
+    private KeyProfile.Cleanup cleanupOf(String topic) {
         return requireNonNull(cleanups.get(topic));
+    }
+
+    /** Whether a topic belongs to the workload, and nothing removes its records. */
+    public boolean keepsAllRecords(String topic) {
+        return cleanups.get(topic) == KeyProfile.Cleanup.NONE;
     }
 
     /** Marks a topic that only transactions write to. All its consumers use {@code read_committed}. */

@@ -1,0 +1,27 @@
+package dev.seedlog.sim.oracle;
+
+import dev.seedlog.env.event.Event;
+import dev.seedlog.sim.cluster.ServerNode;
+import dev.seedlog.wire.WireMessage;
+import java.util.List;
+
+/** Derives the obligations of some timers from observations. {@link Deadlines} judges them. */
+interface TimerWatch {
+
+    /** An event of a node, in the middle of its turn. */
+    default void onEvent(ServerNode server, Event event) {
+    }
+
+    /** The obligations that a request may renew. The result must depend on the request alone. */
+    default List<Obligation> renewedBy(WireTap.Received request) {
+        return List.of();
+    }
+
+    /** A node has read a request, or has finished it. It processes the request at some time between both calls. */
+    default void onRequest(WireMessage request) {
+    }
+
+    /** A node has sent a response. */
+    default void onResponse(Exchange exchange) {
+    }
+}
