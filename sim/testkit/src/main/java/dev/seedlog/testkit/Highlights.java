@@ -63,7 +63,7 @@ final class Highlights {
         clues = failure.replaceAll("\\R(?=" + BUT_WAS + ")", "").lines().sorted(Comparator.comparingInt(String::length))
                 .map(line -> cluesIn(line, journal.records())).filter(found -> !found.isEmpty()).findFirst()
                 .orElse(List.of());
-        focused = aroundFirstFault(indexes(entry -> clues.stream().anyMatch(clue -> clue.isIn(entry))));
+        focused = aroundFirstFault(history(entry -> clues.stream().anyMatch(clue -> clue.isIn(entry))));
     }
 
     private static Stream<String> ids(String text) {
@@ -75,10 +75,22 @@ final class Highlights {
         List<Clue> all = ids(line).distinct().limit(MAX_IDS)
                 .map(id -> new Clue(id, records.find(text -> text.contains(id) && ids(text).anyMatch(id::equals))))
                 .filter(clue -> entries.stream().anyMatch(clue::isIn)).toList();
-        List<Clue> rare = all.stream().filter(clue -> indexes(clue::isIn).size() <= MAX_FOCUSED).toList();
+        List<Clue> rare = all.stream().filter(clue -> history(clue::isIn).size() <= MAX_FOCUSED).toList();
         Stream<Clue> words = (rare.isEmpty() ? all : rare).stream().filter(clue -> !clue.isPosition());
         return Stream.concat(all.stream().filter(Clue::isPosition), words.limit(line.contains(BUT_WAS) ? 2 : 1))
                 .toList();
+    }
+
+    /** The wanted entries. A long history keeps only the first and the last of equal lines, such as those of retries. */
+    private List<Integer> history(Predicate<Entry> isWanted) {
+        List<Integer> all = indexes(isWanted);
+        if (all.size() <= MAX_FOCUSED) {
+            return all;
+        }
+        return all.stream()
+                .collect(Collectors.groupingBy(index -> entries.get(index).source() + entries.get(index).text().get()))
+                .values().stream().flatMap(equal -> Stream.of(equal.get(0), equal.get(equal.size() - 1))).distinct()
+                .sorted().toList();
     }
 
     /** Shortens the history of a key to the part around the first fault of a process that has handled it. */
