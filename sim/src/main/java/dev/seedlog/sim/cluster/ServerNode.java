@@ -68,6 +68,7 @@ public final class ServerNode {
     private final SimTopology topology;
     private final RandomSource dialects;
     private int kafkaPercent;
+    private boolean imitatesKafka;
     private CommittedMetadata metadata;
     private List<String> directories;
     private Map<String, @Nullable String> overrides = Map.of();
@@ -104,6 +105,11 @@ public final class ServerNode {
     /** Sets the dialect of its next processes. */
     public void speak(Dialect dialect) {
         kafkaPercent = dialect == Dialect.SEEDLOG ? 0 : 100;
+    }
+
+    /** Whether its last process speaks the dialect of Kafka. */
+    public boolean imitatesKafka() {
+        return imitatesKafka;
     }
 
     /** Whether it reports to the observers of this metadata log. */
@@ -262,7 +268,7 @@ public final class ServerNode {
             node.disk().descriptors().limit(Integer.parseInt(
                     setting(BrokerConfigKeys.SEEDLOG_MAX_OPEN_FILES.name(), String.valueOf(Integer.MAX_VALUE))));
             NodeProgram program = factory.create(current, metadata);
-            boolean imitatesKafka = dialects.nextInt(100) < kafkaPercent;
+            imitatesKafka = dialects.nextInt(100) < kafkaPercent;
             shards.clear();
             node.start(Integer.parseInt(current.getOrDefault(RunSettings.SHARDS, "1")), (env, control) -> {
                 ShardProgram shard = program.createShard(imitatesKafka ? KafkaImitation.in(env) : env, control);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of a {@link Plan}, and ends them. All random details of a fault come from its own variant, so they
@@ -56,6 +57,8 @@ public final class Nemesis {
     private final QuorumFaults quorum;
     private final WindowFaults windows;
     private final WindowDetector detector;
+    /** Null within the fault budget, where no partition may need an operator, and without nodes that imitate Kafka. */
+    private final @Nullable WaitingPartitions waiting;
     private boolean isHealed;
 
     /**
@@ -89,6 +92,8 @@ public final class Nemesis {
         this.quorum = new QuorumFaults(site, events, steps);
         this.windows = new WindowFaults(cluster, events, steps, totals, world::report);
         this.detector = new WindowDetector(targets, windows);
+        this.waiting = plan.topology().isMixed() && plan.settings().beyondBudget()
+                ? new WaitingPartitions(world, cluster, this::restart) : null;
         machines.beforeLoss(() -> nodes.forEach(node -> node.damage().restore()));
         site.episodes().listen((kind, moment) -> recorder.fault(kind.id(), moment.prefix()));
         cluster.metadata().observe(events);
@@ -241,6 +246,9 @@ public final class Nemesis {
         for (NodeFaults node : nodes) {
             node.disk().end();
             node.operator().start();
+        }
+        if (waiting != null) {
+            waiting.watch();
         }
         countLasting();
     }
