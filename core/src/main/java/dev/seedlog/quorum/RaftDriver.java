@@ -443,7 +443,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     /** The state of the quorum; null if this replica is not the leader. */
     public @Nullable QuorumDescription describe() {
-        return hasCurrentKernel() ? requireKernel().describe() : null;
+        return hasCurrentKernel() ? requireKernel().describe(clock.nanoTime()) : null;
     }
 
     /** The latest epoch, its leader, and this replica's vote. */

@@ -155,8 +155,12 @@ public final class RaftKernel {
         return state.voters();
     }
 
-    /** The state of the quorum for DescribeQuorum; null if this replica is not the leader. */
-    public @Nullable QuorumDescription describe() {
+    /**
+     * The state of the quorum for DescribeQuorum; null if this replica is not the leader.
+     *
+     * @param nowNanos the leader's own last fetch, which shows a client how long the others have been silent
+     */
+    public @Nullable QuorumDescription describe(long nowNanos) {
         if (!(state.role instanceof LeaderState leader)) {
             return null;
         }
@@ -165,8 +169,8 @@ public final class RaftKernel {
             boolean local = progress.key.id() == state.localId();
             voters.add(new QuorumDescription.Replica(progress.key,
                     local ? state.localVoter().endpoints() : state.voters().endpoints(progress.key.id()),
-                    local ? state.log.endOffset() : progress.endOffset, local ? state.now : progress.lastFetchNanos,
-                    local ? state.now : progress.lastCaughtUpNanos));
+                    local ? state.log.endOffset() : progress.endOffset, local ? nowNanos : progress.lastFetchNanos,
+                    local ? nowNanos : progress.lastCaughtUpNanos));
         }
         List<QuorumDescription.Replica> observers = new ArrayList<>();
         for (ReplicaProgress progress : leader.activeObservers(state.now)) {

@@ -179,13 +179,21 @@ class RaftKernelTest {
     void onlyTheLeaderDescribesTheQuorum() {
         TestCluster cluster = cluster(3);
         TestNode leader = leaderOfThree(cluster);
-        QuorumDescription quorum = leader.kernel.describe();
+        QuorumDescription quorum = leader.kernel.describe(cluster.now);
         assertEquals(1, quorum.leaderId());
         assertEquals(1, quorum.highWatermark());
         assertEquals(List.of(1L, 1L, 1L), quorum.voters().stream()
                 .map(QuorumDescription.Replica::logEndOffset).toList());
         assertEquals(cluster.now, quorum.voters().get(1).lastCaughtUpNanos());
-        assertNull(cluster.node(2).kernel.describe());
+        assertNull(cluster.node(2).kernel.describe(cluster.now));
+    }
+
+    @Test
+    void aVoterThatFetchedLastIsSilentSinceThen() {
+        TestCluster cluster = cluster(3);
+        QuorumDescription quorum = leaderOfThree(cluster).kernel.describe(cluster.now + 1);
+        assertEquals(List.of(cluster.now + 1, cluster.now, cluster.now), quorum.voters().stream()
+                .map(QuorumDescription.Replica::lastFetchNanos).toList());
     }
 
     @Test
