@@ -157,9 +157,12 @@ final class Leaderships implements QuorumObserver {
         TopicPartition partition = new TopicPartition(topic,
                 Math.max(0, CoordinatorRuntime.partitionFor(cluster.metadata().newest(), topic, key.name())));
         Leadership leader = leader(partition);
-        return leader != null && !recorder.isBeyondBudget() && hasMinIsr(leader) && highWatermark(
-                leader) >= process(leader.server()).loadedEndOffsets.getOrDefault(partition, Long.MAX_VALUE) ? leader
-                        : null;
+        return leader != null && !recorder.isBeyondBudget() && hasMinIsr(leader) && hasLoaded(leader) ? leader : null;
+    }
+
+    private boolean hasLoaded(Leadership leader) {
+        Long endOffset = process(leader.server()).loadedEndOffsets.get(leader.partition());
+        return endOffset != null && highWatermark(leader) >= endOffset;
     }
 
     private boolean hasMinIsr(Leadership leader) {
