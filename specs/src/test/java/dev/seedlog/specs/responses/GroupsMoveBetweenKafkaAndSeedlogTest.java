@@ -47,6 +47,7 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
     private JsonConnection connection;
     private String jobsId;
     private int sessionEpoch;
+    private JsonNode lastResponse;
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -112,10 +113,11 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
         return askOk(ApiKeys.JOIN_GROUP, fields.formatted(group, SUBSCRIPTION));
     }
 
-    /** The group has one member, and 20 records to deliver. */
+    /** The group has one member, and 20 records to deliver. Their timestamps are so old that they would expire. */
     private void createShareGroup() throws Exception {
         jobsId = ask(ApiKeys.CREATE_TOPICS,
-                "{timeoutMs: 30000, topics: [{name: 'jobs', numPartitions: 1, replicationFactor: 1}]}")
+                "{timeoutMs: 30000, topics: [{name: 'jobs', numPartitions: 1, replicationFactor: 1,"
+                        + " configs: [{name: 'retention.ms', value: '-1'}]}]}")
                 .at("/topics/0/topicId").asText();
         String produce = InvalidValues.expand("{acks: -1, timeoutMs: 30000, topicData: [{topicId: '" + jobsId
                 + "', partitionData: [{index: 0, records: '$ten'}]}]}");
@@ -234,7 +236,8 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
     }
 
     private JsonNode ask(ApiKeys api, String fields) throws Exception {
-        return connection.ask(api, api.latestVersion(false), Request.JSON.readTree(fields));
+        lastResponse = connection.ask(api, api.latestVersion(false), Request.JSON.readTree(fields));
+        return lastResponse;
     }
 
     /** Runs steps on a node whose coordinators are loaded, and kills it. */
@@ -255,10 +258,10 @@ class GroupsMoveBetweenKafkaAndSeedlogTest {
     }
 
     /** Repeats requests, each of which takes a round trip, until a condition holds. */
-    private static void await(Callable<Boolean> condition) throws Exception {
+    private void await(Callable<Boolean> condition) throws Exception {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!condition.call()) {
-            assertTrue(System.nanoTime() < deadlineNanos, "the condition did not come to hold");
+            assertTrue(System.nanoTime() < deadlineNanos, () -> "the condition does not hold for " + lastResponse);
         }
     }
 }
