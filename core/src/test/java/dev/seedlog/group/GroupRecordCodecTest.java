@@ -67,8 +67,14 @@ class GroupRecordCodecTest {
 
     @Test
     void ignoresKeysOfOtherTypes() {
-        assertNull(CODEC.read(BufferSlice.of(new byte[] {0, 4, 0}), null));
         assertNull(CODEC.read(BufferSlice.of(new byte[] {0, 99}), null));
+    }
+
+    /** Each deletion of a consumer group writes one, so a load must not warn of it. */
+    @Test
+    void readsTheTombstoneOfARecordThatOnlyKafkaWrites() {
+        assertEquals(CoordinatorRecordType.CONSUMER_GROUP_PARTITION_METADATA,
+                CODEC.read(BufferSlice.of(new byte[] {0, 4, 0, 1, 'g'}), null).type());
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
             // Types 0 and 1 have the same key; Kafka only writes 1.
             type = CoordinatorRecordType.OFFSET_COMMIT;
         }
-        if (type == null || type != CoordinatorRecordType.OFFSET_COMMIT && GroupType.owning(type) == null) {
+        if (type == null) {
             return null;
         }
         var readKey = type.readKey(in);

@@ -34,7 +34,7 @@ enum GroupType {
         return factory.apply(context);
     }
 
-    /** The type that writes such records; null for offsets, and for records that Seedlog does not read. */
+    /** The type that writes such records; null for offsets, and for records that only Kafka 4.0 needs. */
     static @Nullable GroupType owning(CoordinatorRecordType recordType) {
         return Stream.of(values()).filter(type -> type.recordTypes.contains(recordType)).findFirst().orElse(null);
     }
