@@ -81,7 +81,7 @@ final class Highlights {
                 .toList();
     }
 
-    /** The wanted entries. A long history keeps only the first and the last of equal lines, such as those of retries. */
+    /** The wanted entries. A long history keeps only the first and the last of equal lines, as of retries. */
     private List<Integer> history(Predicate<Entry> isWanted) {
         List<Integer> all = indexes(isWanted);
         if (all.size() <= MAX_FOCUSED) {
