@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,10 +129,9 @@ public final class QueueProgram implements NodeProgram {
                 call(ShareGroupCalls.resetOffsets(plan.groupId(), Map.of(partition.name(), offset)), F.SHARE_RESET,
                         new OpValue.Offsets(plan.groupId(), "", -1, List.of((long) key), List.of(offset)));
             } else if (change == Change.DELETE_OFFSETS) {
-                List<Long> keys = IntStream.range(0, cluster().view().partitionCount(topic))
-                        .mapToObj(index -> (long) shares.key(plan.groupId(), new TopicPartition(topic, index),
-                                partition.topicId()))
-                        .toList();
+                // This also deletes the offsets of new partitions, which this client's metadata may still lack.
+                List<Long> keys = recorder().partitions().stream().filter(each -> each.topic().equals(topic))
+                        .map(each -> (long) shares.key(plan.groupId(), each, partition.topicId())).toList();
                 call(ShareGroupCalls.deleteOffsets(plan.groupId(), topic), F.SHARE_RESET,
                         new OpValue.Offsets(plan.groupId(), "", -1, keys, Collections.nCopies(keys.size(), -1L)));
             } else {
