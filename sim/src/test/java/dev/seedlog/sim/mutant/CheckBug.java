@@ -66,9 +66,6 @@ enum CheckBug {
     /** A topic configuration is acknowledged but not applied. */
     SETTING_FORGOTTEN("nonlinearizable", VerdictOfSeed.NONE,
             Bug.in("controller.config.AlterConfigsHandler", "withClearedElr/0", PlantedBugs.NoneOfThem.class)),
-    /** The former log of a replica that has moved to another log directory is not deleted. */
-    FORMER_LOG_KEPT("replica-twice", VerdictOfSeed.NONE,
-            Bug.in("replica.DirectoryMove", "deleteFormerFiles/0", PlantedBugs.Nothing.class)),
     /** Any client may commit offsets for a group with members. */
     STRANGERS_COMMIT("nonmonotonic-commit", "client-pause", SingleFaultBug.STRANGERS_COMMIT.bug()),
     /** One of two members gets partitions that the other one has, too. */

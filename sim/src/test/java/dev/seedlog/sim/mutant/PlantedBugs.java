@@ -140,18 +140,6 @@ final class PlantedBugs {
         }
     }
 
-    static final class LastForgotten {
-        private LastForgotten() {
-        }
-
-        @Advice.OnMethodExit
-        static void exit(@Advice.FieldValue("baseOffset") long first, @Advice.Return(readOnly = false) long next) {
-            if (next > first) {
-                next = next - 1;
-            }
-        }
-    }
-
     static final class AnHourAtMost {
         private AnHourAtMost() {
         }

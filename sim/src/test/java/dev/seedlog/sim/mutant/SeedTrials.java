@@ -54,12 +54,18 @@ final class SeedTrials {
         return Stream.concat(shown, hidden);
     }
 
-    /** The first seed whose violations count. It must have none without the bug. */
+    /**
+     * The first seed whose violations count. It must have none without the bug. Each failed seed is printed, so the log
+     * of a search in vain shows whether the bug was harmless, or had other symptoms.
+     */
     private static Found find(Bug bug, String faults, LongPredicate mayShow, int maxSeeds,
             Predicate<List<String>> counts) {
         BiFunction<String, Long, String> world = MutantWorld.with(bug);
         Found found = Found.within(maxSeeds, seed -> {
             String verdict = mayShow.test(seed) ? world.apply(faults, seed) : "";
+            if (!verdict.isEmpty()) {
+                System.out.println("seed " + seed + " " + verdict);
+            }
             return counts.test(List.of(verdict.substring(verdict.indexOf(':') + 1).trim().split(", "))) ? verdict : "";
         });
         String withoutBug = new VerdictOfSeed().apply(faults, found.seed());

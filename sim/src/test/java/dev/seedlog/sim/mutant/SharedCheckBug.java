@@ -13,6 +13,9 @@ enum SharedCheckBug {
     /** The copy of a log lacks some batches. */
     COPY_INCOMPLETE("wrong-copy", VerdictOfSeed.NONE,
             Mutant.COPY_LACKS_BATCHES.bug()),
+    /** The former log of a replica that has moved to another log directory is not deleted. */
+    FORMER_LOG_KEPT("replica-twice", VerdictOfSeed.NONE,
+            Bug.in("replica.DirectoryMove", "deleteFormerFiles/0", PlantedBugs.Nothing.class)),
     /** Inactive segments are not flushed. */
     SEALED_NOT_FLUSHED("unseen", VerdictOfSeed.ALL,
             Bug.in("log.FlushTracker", "onSealed/1", PlantedBugs.Nothing.class)),

@@ -1,5 +1,7 @@
 package dev.seedlog.sim.mutant;
 
+import dev.seedlog.log.recovery.PlantedRecoveryBugs;
+
 /** Bugs that are found with a single kind of fault, and not without faults. */
 enum SingleFaultBug {
     /** A retried batch that is already in the log gets an error instead of its first response. */
@@ -14,7 +16,8 @@ enum SingleFaultBug {
     DROPPED_WITHOUT_BEGINNING(Bug.in("log.recovery.LogListing", "noteMissingBeginning/0",
             PlantedBugs.DroppedWithoutBeginning.class)),
     /** After a clean shutdown, the log end offset is one too low. */
-    LAST_RECORD_FORGOTTEN(Bug.in("log.segment.Segment", "readNextOffset/0", PlantedBugs.LastForgotten.class)),
+    LAST_RECORD_FORGOTTEN(Bug.in("log.recovery.SegmentRecovery", "readEndOffset/0",
+            PlantedRecoveryBugs.LastForgotten.class)),
     /** Records with a timestamp 0.1 s ahead are rejected, whatever is configured. */
     AHEAD_BY_A_MOMENT_REJECTED(Bug.in("record.ValidationRules", "timestampAfterMaxMs/0",
             PlantedBugs.MomentAtMost.class)),

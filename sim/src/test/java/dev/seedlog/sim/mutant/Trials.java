@@ -15,7 +15,7 @@ public final class Trials {
                 ScenarioTrials.all(), ShrinkTrials.all()).flatMap(Function.identity()).toList();
     }
 
-    /** Prints the names of all trials, or runs the one that the arguments name and prints its result in one line. */
+    /** Prints the names of all trials, or runs the one that the arguments name and prints its result last. */
     public static void main(String[] arguments) throws Exception {
         if (arguments.length == 0) {
             all().forEach(trial -> System.out.println(trial.name()));
