@@ -124,9 +124,9 @@ enum CheckBug {
     /** An automatically created topic gets the controller's defaults instead of the broker's. */
     DEFAULTS_OF_CONTROLLER("topic-defaults", VerdictOfSeed.ALL,
             Bug.in("server.admin.TopicAutoCreation", "wanted/1", PlantedClusterBugs.DefaultsOfController.class)),
-    /** The time index returns an offset that is too high. */
+    /** The time index returns an entry that is up to a second too late. */
     LOOKED_UP_TOO_LATE("wrong-offset", VerdictOfSeed.NONE,
-            Bug.in("log.segment.TimeIndex", "lookupBefore/1", PlantedBugs.FiveTooLate.class)),
+            Bug.in("log.segment.TimeIndex", "slotBefore/1", PlantedBugs.SecondLater.class)),
     /** A leader returns its log end offset for an epoch that it does not have (KIP-279). */
     UNKNOWN_EPOCH_SHARED("divergent-replica", VerdictOfSeed.ALL, ClusterBug.UNKNOWN_EPOCH_SHARED.bug()),
     /** A quorum leader resigns although a majority fetches from it. */

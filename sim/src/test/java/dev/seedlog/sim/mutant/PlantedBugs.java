@@ -470,13 +470,13 @@ final class PlantedBugs {
     }
 
     /** A search begins some records after where it should. */
-    static final class FiveTooLate {
-        private FiveTooLate() {
+    static final class SecondLater {
+        private SecondLater() {
         }
 
-        @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) long offset) {
-            offset += 5;
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 0, readOnly = false) long timestampMs) {
+            timestampMs += 1_000;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.seedlog.sim.mutant;
 
 import dev.seedlog.histories.lists.ListAnomaly;
+import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
 import dev.seedlog.sim.workload.plan.TransactionPlan;
 import java.util.Set;
@@ -69,9 +70,13 @@ enum SharedCheckBug {
         this.bug = bug;
     }
 
-    /** Whether a seed's run can show it. Only some have clients that append to lists. */
+    /** Whether a seed's run can show it. Only some have nodes that imitate Kafka, or clients that append to lists. */
     boolean mayShow(long seed) {
-        return !OF_LISTS.contains(check) || SwarmDraw.draw(seed).workload().has(TransactionPlan.ListClient.class);
+        Plan plan = SwarmDraw.draw(seed);
+        if (this == LAGGARD_MISSES_ONE) {
+            return plan.topology().isMixed();
+        }
+        return !OF_LISTS.contains(check) || plan.workload().has(TransactionPlan.ListClient.class);
     }
 
     /** The check that finds the bug, perhaps with others. */
