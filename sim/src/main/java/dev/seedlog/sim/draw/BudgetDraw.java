@@ -28,8 +28,8 @@ final class BudgetDraw {
                 && (!settings.flushedAcks() || losesDisks)) {
             ClusterFeatures eligible = isEligibleKept(features) ? features
                     : features.with(SupportedFeatures.ELIGIBLE_LEADER_REPLICAS, 1);
-            return new Plan(plan.topology().withReplication(MIN_ISR, "2"), settings.withFeatures(eligible),
-                    plan.workload(), plan.faults(), plan.noiseSeed());
+            return plan.withTopology(plan.topology().withReplication(MIN_ISR, "2"))
+                    .withSettings(settings.withFeatures(eligible));
         }
         if (mix.mean(FaultKind.POWER_CUT) > 0 || mix.mean(FaultKind.RELAPSE) > 0) {
             return plan.withSettings(settings.with(Map.of(RunSettings.FLUSHED_ACKS, "true")));

@@ -46,8 +46,7 @@ public record FaultTargets(
     public static FaultTargets of(Plan plan) {
         Topology nodes = plan.topology().nodes();
         List<String> clients = new ArrayList<>(List.of(SetupProgram.NAME));
-        clients.addAll(plan.workload().clientIds());
-        OptionalClient.of(plan).forEach(client -> clients.add(client.id()));
+        clients.addAll(plan.clientIds());
         return new FaultTargets(
                 nodes(nodes.members()),
                 nodes(nodes.brokers()),

@@ -48,7 +48,8 @@ public enum OptionalClient {
 
     /** The optional clients of a plan, in the order of their start. */
     public static List<OptionalClient> of(Plan plan) {
-        return Arrays.stream(values()).filter(client -> client.isIn(plan)).toList();
+        List<OptionalClient> absent = plan.settings().absentClients();
+        return Arrays.stream(values()).filter(client -> client.isIn(plan) && !absent.contains(client)).toList();
     }
 
     /** The name of the client and of its machine. */

@@ -8,6 +8,7 @@ import dev.seedlog.simworld.SimOptions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Everything that decides a run: equal plans give equal traces. A seed draws a plan ({@link SwarmDraw}), and so do the
@@ -65,6 +66,12 @@ public record Plan(
     /** This plan without the faults of some kinds. */
     public Plan without(Set<FaultKind> kinds) {
         return withFaults(faults.stream().filter(fault -> !kinds.contains(fault.kind())).toList());
+    }
+
+    /** The ids of the workload's clients, and then those of the optional ones. */
+    public List<String> clientIds() {
+        return Stream.concat(workload.clientIds().stream(), OptionalClient.of(this).stream().map(OptionalClient::id))
+                .toList();
     }
 
     /** Whether the plan has a fault of this kind. */

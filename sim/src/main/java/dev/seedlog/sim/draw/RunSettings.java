@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The settings of a {@link Plan}.
@@ -16,10 +17,11 @@ import java.util.TreeMap;
  *     they are faults
  * @param durationNanos the time until the workload and the faults end
  * @param beyondBudget whether faults may destroy records that were acknowledged with acks=all
+ * @param absentClients the optional clients that do not run, although the nodes are configured for them
  */
 public record RunSettings(
         Map<String, String> node, ClusterFeatures features, SimOptions world, long durationNanos,
-        boolean beyondBudget) {
+        boolean beyondBudget, List<OptionalClient> absentClients) {
     /** The configuration for flushed acknowledgements. */
     public static final String FLUSHED_ACKS = "seedlog.fsync.acks";
     /** The configuration for authorization by ACLs. */
@@ -35,48 +37,55 @@ public record RunSettings(
     /** The configuration for the log directories. */
     public static final String LOG_DIRS = "log.dirs";
 
-    /** Copies the configurations. */
+    /** Copies the configurations, and sorts the absent clients. */
     public RunSettings {
         node = Collections.unmodifiableMap(new TreeMap<>(node));
         world = world.withLinkConditions(0, 0).withBuggify(0);
+        absentClients = absentClients.stream().distinct().sorted().toList();
     }
 
     /** Settings with the latest features, a calm world and no duration, within the fault budget. */
     public static RunSettings of(Map<String, String> node) {
-        return new RunSettings(node, ClusterFeatures.LATEST, SimOptions.calm(), 0, false);
+        return new RunSettings(node, ClusterFeatures.LATEST, SimOptions.calm(), 0, false, List.of());
     }
 
     /** These settings with further configurations of all nodes. */
     public RunSettings with(Map<String, String> configs) {
         Map<String, String> more = new TreeMap<>(node);
         more.putAll(configs);
-        return new RunSettings(more, features, world, durationNanos, beyondBudget);
+        return new RunSettings(more, features, world, durationNanos, beyondBudget, absentClients);
     }
 
     /** These settings with the default of a configuration. */
     RunSettings without(String key) {
         Map<String, String> fewer = new TreeMap<>(node);
         fewer.remove(key);
-        return new RunSettings(fewer, features, world, durationNanos, beyondBudget);
+        return new RunSettings(fewer, features, world, durationNanos, beyondBudget, absentClients);
     }
 
     /** These settings with other speeds. */
     public RunSettings withWorld(SimOptions other) {
-        return new RunSettings(node, features, other, durationNanos, beyondBudget);
+        return new RunSettings(node, features, other, durationNanos, beyondBudget, absentClients);
     }
 
     RunSettings withDurationNanos(long nanos) {
-        return new RunSettings(node, features, world, nanos, beyondBudget);
+        return new RunSettings(node, features, world, nanos, beyondBudget, absentClients);
     }
 
     /** These settings with other initial features. */
     public RunSettings withFeatures(ClusterFeatures others) {
-        return new RunSettings(node, others, world, durationNanos, beyondBudget);
+        return new RunSettings(node, others, world, durationNanos, beyondBudget, absentClients);
     }
 
     /** These settings, within or beyond the fault budget. */
     public RunSettings withBeyondBudget(boolean beyond) {
-        return new RunSettings(node, features, world, durationNanos, beyond);
+        return new RunSettings(node, features, world, durationNanos, beyond, absentClients);
+    }
+
+    /** These settings with further absent clients. */
+    RunSettings withoutClients(List<OptionalClient> clients) {
+        return new RunSettings(node, features, world, durationNanos, beyondBudget,
+                Stream.concat(absentClients.stream(), clients.stream()).toList());
     }
 
     /** The log directories of each node. */

@@ -38,10 +38,12 @@ public final class SimplerPlans {
                 .filter(fault -> !(fault instanceof Scheduled at) || Nanos.ofMillis(at.atMs()) < nanos).toList());
     }
 
-    /** The plan without some clients of its workload. */
+    /** The plan without some of its {@link Plan#clientIds}. */
     public static Plan withoutClients(Plan plan, Collection<String> ids) {
         WorkloadPlan workload = plan.workload().retainClients(client -> !ids.contains(client.id()));
-        return withPossibleFaults(plan.withWorkload(workload));
+        List<OptionalClient> optional =
+                OptionalClient.of(plan).stream().filter(each -> ids.contains(each.id())).toList();
+        return withPossibleFaults(plan.withWorkload(workload).withSettings(plan.settings().withoutClients(optional)));
     }
 
     /**
@@ -74,8 +76,7 @@ public final class SimplerPlans {
             int nodes = topology.members().size();
             List<ClusterPlan> operators = plan.workload().clients(ClusterPlan.class).stream()
                     .flatMap(operator -> ClusterDraw.fitted(operator, topology).stream()).toList();
-            Plan moved = new Plan(topology, plan.settings(), plan.workload().withOperators(operators), plan.faults(),
-                    plan.noiseSeed());
+            Plan moved = plan.withTopology(topology).withWorkload(plan.workload().withOperators(operators));
             for (int shift = 0; shift < (nodes < plan.topology().members().size() ? nodes : 1); shift++) {
                 int by = shift;
                 plans.add(withTargets(moved, target -> renumbered(target, id -> (id - 1 + by) % nodes + 1)));

@@ -66,7 +66,7 @@ public final class SwarmDraw {
                 .drawVoters(root.fork("voters")).drawRacks(root.fork("racks")).drawRoles(root.fork("roles"));
         long durationNanos = SECOND * draw.between(60, 85);
         RunSettings settings = new RunSettings(draw.nodeSettings(shards, openFiles(root.fork("open files"))),
-                ClusterFeatures.LATEST, world, durationNanos, false);
+                ClusterFeatures.LATEST, world, durationNanos, false, List.of());
         settings = settings.withFeatures(
                 FeatureDraw.draw(root.fork("features"), root.fork("versions"), topology, settings));
         FaultMix mix = ClusterDraw.faults(root.fork("disks of voters"), draw.faults(world), topology);

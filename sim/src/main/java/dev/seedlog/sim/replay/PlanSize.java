@@ -1,7 +1,6 @@
 package dev.seedlog.sim.replay;
 
 import dev.seedlog.sim.draw.Durations;
-import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 
@@ -18,8 +17,7 @@ public record PlanSize(int faults, int clients, int nodes, int partitions, long 
 
     /** Measures a plan. */
     public static PlanSize of(Plan plan) {
-        return new PlanSize(plan.faults().size(), plan.workload().clientIds().size() + OptionalClient.of(plan).size(),
-                plan.topology().members().size(),
+        return new PlanSize(plan.faults().size(), plan.clientIds().size(), plan.topology().members().size(),
                 plan.workload().topics().stream().mapToInt(TopicPlan::partitions).sum(),
                 plan.settings().durationNanos());
     }

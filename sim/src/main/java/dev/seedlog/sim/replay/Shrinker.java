@@ -73,7 +73,7 @@ public final class Shrinker {
                 before = best;
                 removeTail();
                 removeParts(Plan::faults, Shrinker::withoutFaults);
-                removeParts(plan -> plan.workload().clientIds(), SimplerPlans::withoutClients);
+                removeParts(Plan::clientIds, SimplerPlans::withoutClients);
                 simplify();
             } while (before != best && !isStopped);
         }

@@ -2,7 +2,6 @@ package dev.seedlog.sim.replay;
 
 import dev.seedlog.sim.draw.Durations;
 import dev.seedlog.sim.draw.Fault;
-import dev.seedlog.sim.draw.OptionalClient;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.report.MissedFault;
 import dev.seedlog.sim.report.Report;
@@ -24,8 +23,7 @@ public final class Story {
         to.println("  durability: " + plan.describeDurability());
         to.println("  topics: " + list(plan.workload().topics().stream().map(topic -> topic.name() + " with "
                 + topic.partitions() + (topic.partitions() == 1 ? " partition" : " partitions"))));
-        to.println("  clients: " + list(Stream.concat(plan.workload().clientIds().stream(),
-                OptionalClient.of(plan).stream().map(OptionalClient::id))));
+        to.println("  clients: " + list(plan.clientIds().stream()));
         to.println(plan.faults().isEmpty() ? "  no faults; the clients stop at " + end(plan)
                 : "  faults, which end at " + end(plan) + ":");
         plan.faults().stream().sorted(Comparator.comparingInt(Story::beginMs))

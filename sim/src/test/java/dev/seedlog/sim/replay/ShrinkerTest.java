@@ -42,6 +42,19 @@ class ShrinkerTest {
     }
 
     @Test
+    void removesEachOptionalClientByItself() {
+        Plan crowded = LongStream.iterate(1, seed -> seed + 1).mapToObj(SwarmDraw::draw)
+                .filter(plan -> plan.clientIds().containsAll(List.of("guest", "passwords", "stubborn"))).findFirst()
+                .orElseThrow();
+
+        Run shrunk = new Shrinker(run(crowded, LOST),
+                plan -> plan.clientIds().contains("guest") ? result(plan, LOST) : result(plan), (best, runs) -> true)
+                .shrink();
+
+        assertEquals(List.of("guest"), PlanFile.parse(PlanFile.of(shrunk).text()).plan().clientIds());
+    }
+
+    @Test
     void movesTheFaultsToTheBeginning() {
         assertTrue(shrink(NEEDS).settings().durationNanos() <= 3_000_000_000L);
     }
@@ -101,7 +114,7 @@ class ShrinkerTest {
             Random random = new Random(seed);
             Plan plan = SimplerPlans.endingAt(SwarmDraw.draw(seed), (1 + random.nextInt(25)) * 1_000_000_000L);
             plan = SimplerPlans.withoutClients(plan,
-                    plan.workload().clientIds().stream().filter(id -> random.nextBoolean()).toList());
+                    plan.clientIds().stream().filter(id -> random.nextBoolean()).toList());
             for (int steps = random.nextInt(6); steps > 0 && !SimplerPlans.of(plan).isEmpty(); steps--) {
                 List<Plan> simpler = SimplerPlans.of(plan);
                 plan = simpler.get(random.nextInt(simpler.size()));
