@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
  * deleted. So if a power cut brings some of the files back, recovery deletes them as below the log start.
  *
  * <p>The checkpointed recovery point must have passed the segments too. If the log start is lost, it shows recovery
- * that a gap after a restored segment is not the log's end.
+ * that a gap after a restored segment is not the log's end. The {@link Inventory} must have the new start as well, or
+ * recovery would then miss the deleted segments.
  */
 final class Retention {
 
@@ -157,10 +158,31 @@ final class Retention {
         try {
             LogOffsets offsets = log.checkpointedOffsets();
             log.context.checkpoints().checkpoint(log.partition, offsets,
-                    failure -> removeBelowStart(start, offsets.recoveryPoint(), failure));
+                    failure -> updateInventory(start, offsets.recoveryPoint(), failure));
         } catch (DiskException e) {
             throw log.context.health().fail("writing the log start of " + log.directory, e);
         }
+    }
+
+    private void updateInventory(long durableStart, long durableRecoveryPoint, @Nullable DiskException failure) {
+        if (!mayProceed(failure)) {
+            return;
+        }
+        try {
+            flushes.inventory().update(problem -> removeBelowStart(durableStart, durableRecoveryPoint, problem));
+        } catch (DiskException e) {
+            log.context.health().fail("writing the inventory of " + log.directory, e);
+        }
+    }
+
+    /** Whether a deletion continues after a write of the log start. A failure takes the directory offline. */
+    private boolean mayProceed(@Nullable DiskException failure) {
+        if (failure != null) {
+            log.context.health().fail("writing the log start of " + log.directory, failure);
+            return false;
+        }
+        // A compaction or truncation reads these segments; retention resumes when it has ended.
+        return log.context.health().isOnline() && !log.closed && log.compaction == null && !truncating.getAsBoolean();
     }
 
     /** Deletes the segments that a compaction or truncation was still reading. */
@@ -171,12 +193,7 @@ final class Retention {
     }
 
     private void removeBelowStart(long durableStart, long durableRecoveryPoint, @Nullable DiskException failure) {
-        if (failure != null) {
-            log.context.health().fail("writing the log start of " + log.directory, failure);
-            return;
-        }
-        if (!log.context.health().isOnline() || log.closed || log.compaction != null || truncating.getAsBoolean()) {
-            // A compaction or truncation reads these segments; retention resumes when it has ended.
+        if (!mayProceed(failure)) {
             return;
         }
         // The start may have moved further meanwhile; segments up to there wait until that is durable too.

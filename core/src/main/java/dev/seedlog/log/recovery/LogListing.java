@@ -141,14 +141,15 @@ final class LogListing {
     }
 
     /**
-     * Deletes segments that are wholly below the log start, if a later segment reaches the log start. Otherwise
-     * retention deletes them once the log is loaded.
+     * Deletes segments that are wholly below the log start, if a later segment reaches the log start and the inventory
+     * has that start too. Otherwise retention deletes them once the log is loaded.
      */
     private void deleteBelowStart() {
         long firstKept = hints.firstKept(baseOffsets, log.snapshots);
         boolean startReached = !baseOffsets.isEmpty()
                 && baseOffsets.get(baseOffsets.size() - 1) >= hints.logStartOffset();
-        while (startReached && baseOffsets.get(0) < firstKept) {
+        boolean isStartListed = log.inventory == null || log.inventory.startOffset() >= firstKept;
+        while (startReached && isStartListed && baseOffsets.get(0) < firstKept) {
             Segment.open(log.context, log.directory, baseOffsets.remove(0), log.config).delete();
             changes.onDirectoryChanged();
         }

@@ -185,7 +185,7 @@ final class SegmentRecovery {
         long gapsBelow = missingSegments.gapsBelow();
         long startOffset = missingSegments.startOffset();
         if (segment == log.segments.first() && startOffset < expected
-                && (missing.isTruncationPending() || !hints.survivesCrash(startOffset))) {
+                && (missing.isTruncationPending() || !survivesCrash(startOffset))) {
             // A crash has taken the first segment, or has interrupted the removal of all. The log ends at its start.
             return new SegmentCheck(log, segment, startOffset, false, gapsBelow, true);
         }
@@ -197,6 +197,11 @@ final class SegmentRecovery {
         boolean epochsUncertain = segment.baseOffset() >= listing.untrustedFrom();
         return new SegmentCheck(log, segment, expected, epochsUncertain, gapsBelow,
                 hints.isSegmentLostBefore(segment.baseOffset(), expected, log.kind == LogKind.COPY));
+    }
+
+    /** Whether a crash cannot take a record. Without the recovery point, the inventory still shows what was flushed. */
+    private boolean survivesCrash(long offset) {
+        return hints.survivesCrash(offset) || log.inventory != null && offset < log.inventory.lastBaseOffset();
     }
 
     /** The log ends in this segment, or before it if the segment does not continue the one before. */
