@@ -50,6 +50,8 @@ class RealClientSeedsTest {
     /** So many seeds have every kind of client. */
     private static final int MIN_SEEDS_WITH_ALL_WORK = 20;
     private static final int NOISE_SEEDS = 3;
+    /** A member may commit only every 5 s, and a fault may fail one of its commits. */
+    private static final long SHORT_RUN_NANOS = Nanos.ofSeconds(16);
 
     private final RealWork work = new RealWork();
 
@@ -136,7 +138,7 @@ class RealClientSeedsTest {
                 .retainClients(each -> !RealClients.isReal(plan, each) && !(each instanceof QueuePlan)
                         || !seen.add(ClientKind.of(each)))
                 .clientIds();
-        return SimplerPlans.endingAt(SimplerPlans.withoutClients(plan, others), Nanos.ofSeconds(8));
+        return SimplerPlans.endingAt(SimplerPlans.withoutClients(plan, others), SHORT_RUN_NANOS);
     }
 
     private Run run(Plan plan, boolean isRepeated) {
