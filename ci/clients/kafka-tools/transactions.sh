@@ -121,7 +121,7 @@ examine_files() {
         [[ ! -s $log ]] || tool $tools.DumpLogSegments --transaction-log-decoder --files "$log"
     done >"$scratch/dump" 2>&1
     contains "$(<"$scratch/dump")" '"transactionalId":"copier-0"' "kafka-dump-log --transaction-log-decoder"
-    contains "$(<"$scratch/dump")" '"transactionStatus":4' "a committed transaction in kafka-dump-log"
+    contains "$(<"$scratch/dump")" '"transactionStatus":"CompleteCommit"' "a commit in kafka-dump-log"
     done_with "kafka-dump-log read the transaction log"
 }
 
