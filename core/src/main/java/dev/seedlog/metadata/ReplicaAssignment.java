@@ -56,4 +56,22 @@ public record ReplicaAssignment(IntList replicas, List<Uuid> directories, IntLis
     public boolean isChanging() {
         return !removing.isEmpty() || !adding.isEmpty();
     }
+
+    /**
+     * Whether a reassignment is in progress and enough target replicas are in sync to complete it. All added target
+     * replicas must be in sync. A reassignment that lowers the replication factor waits for every target replica, and
+     * no replica is removed if that would leave the ISR below its minimum size.
+     *
+     * @param minIsr the topic's {@code min.insync.replicas}; a value above the target's size means all target replicas
+     */
+    public boolean isReadyToComplete(List<Integer> isr, int minIsr) {
+        if (!isChanging()) {
+            return false;
+        }
+        IntList target = target();
+        int required = removing.isEmpty() ? 1
+                : adding.size() < removing.size() ? target.size() : Math.min(minIsr, target.size());
+        return target.stream().filter(isr::contains).count() >= Math.max(1, required)
+                && target.stream().filter(adding::containsInt).allMatch(isr::contains);
+    }
 }

@@ -128,8 +128,7 @@ final class Reassignments {
                 || move.added().stream().anyMatch(partition::mayBeElected) && activeInSync < move.from().size()) {
             return false;
         }
-        add(changes.changer(topic, partition, survey.image().cluster()::isActive).isr(isr)
-                .assignment(move.from(), List.of(), List.of()).change(id.topicId(), id.partitionId()));
+        add(changes.canceller(topic, partition, move.from()).change(id.topicId(), id.partitionId()));
         return true;
     }
 

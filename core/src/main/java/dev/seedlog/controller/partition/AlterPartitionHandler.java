@@ -98,6 +98,7 @@ public final class AlterPartitionHandler {
         MetadataRecord record = changes.changer(topic, partition, image.cluster()::isActive)
                 .election(changes.uncleanElectionEnabled(topic.name()) ? Election.UNCLEAN : Election.ONLINE)
                 .isr(isr)
+                .confirmedBy(broker)
                 .recovery(requireNonNull(LeaderRecoveryState.ofCode(asked.leaderRecoveryState())))
                 .change(topicId, id);
         PartitionImage after = partition;
@@ -108,7 +109,7 @@ public final class AlterPartitionHandler {
             after = partition.changedBy((PartitionChangeRecord) record.value());
         }
         if (after.leader() != broker) {
-            // A reassignment is complete, and its leader no longer has a replica.
+            // A reassignment is about to remove this replica, so a remaining replica has taken over.
             return rejected(id, ErrorCode.NEW_LEADER_ELECTED);
         }
         return accepted(id, after);

@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AlterPartitionReassignments, versions 0 and 1, and ListPartitionReassignments (KIP-455). The new replicas are
- * first added to the old ones. When enough replicas are in sync, the next ISR change removes the old ones ({@link
- * PartitionChangeBuilder}). Each partition is reassigned or rejected on its own.
+ * first added to the old ones. When enough replicas are in sync, the leader confirms the removal of the old ones
+ * ({@link PartitionChangeBuilder}). Each partition is reassigned or rejected on its own.
  *
  * <p>A request with one of the balancer's fields goes to the {@link BalancerRequests} instead.
  */
@@ -128,9 +128,8 @@ public final class AlterPartitionReassignmentsHandler {
     }
 
     /**
-     * Cancels a reassignment: restores the old replicas and removes the new ones. If no old replica is in the ISR, an
-     * online eligible one becomes the leader (KIP-966). Without one, this needs an unclean election: the new replicas
-     * may be the only ones with all records.
+     * Cancels a reassignment ({@link LeadershipChanges#canceller}). As in Kafka, the request is rejected if no original
+     * replica could lead without an unclean election, unless the topic allows unclean elections.
      */
     private @Nullable MetadataRecord cancel(TopicImage topic, PartitionImage partition, int id) {
         List<Integer> adding = partition.assignment().adding();
@@ -142,16 +141,12 @@ public final class AlterPartitionReassignmentsHandler {
         boolean unclean = changes.election(topic, partition) == Election.UNCLEAN;
         List<Integer> eligible = without(partition.elr(), adding);
         IntPredicate mayLead = changes.inOnlineDirectory(partition, image.cluster()::isActive);
-        if (isr.isEmpty() && eligible.stream().noneMatch(mayLead::test)) {
-            if (!unclean || replicas.isEmpty()) {
-                throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The reassignment of " + topic.name()
-                        + "-" + id + " cannot be cancelled without an unclean leader election.");
-            }
-            isr = eligible.isEmpty() ? List.of(replicas.get(0)) : isr;
+        if (replicas.isEmpty() || !unclean && isr.isEmpty() && eligible.stream().noneMatch(mayLead::test)) {
+            throw new RejectedException(ErrorCode.INVALID_REPLICA_ASSIGNMENT, "The reassignment of " + topic.name()
+                    + "-" + id + " cannot be cancelled without an unclean leader election.");
         }
-        return changes.changer(topic, partition, image.cluster()::isActive)
-                .election(unclean ? Election.UNCLEAN : Election.ONLINE).isr(isr)
-                .assignment(replicas, List.of(), List.of()).change(topic.id(), id);
+        return changes.canceller(topic, partition, replicas).election(changes.election(topic, partition))
+                .change(topic.id(), id);
     }
 
     private static Decision<MetadataRecord, ListPartitionReassignmentsResponse> list(CallContext call,

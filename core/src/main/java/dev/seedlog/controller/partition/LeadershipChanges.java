@@ -139,10 +139,13 @@ public final class LeadershipChanges {
         }
     }
 
-    /** Elects leaders for partitions without one or with one in maintenance, because a broker is available again. */
+    /**
+     * Holds elections after a broker has become available: for partitions that have no leader, whose leader is in
+     * maintenance, or whose reassignment may be waiting for this broker to lead.
+     */
     public List<MetadataRecord> brokerLive(int broker) {
-        return changes(partition -> !partition.hasLeader() || inMaintenance.contains(partition.leader()), -1, broker,
-                List.of());
+        return changes(partition -> !partition.hasLeader() || inMaintenance.contains(partition.leader())
+                || partition.assignment().isChanging() && partition.isr().containsInt(broker), -1, broker, List.of());
     }
 
     /** Moves leaderships off brokers in maintenance, and back to a broker whose maintenance has ended. */
@@ -237,9 +240,9 @@ public final class LeadershipChanges {
         PartitionImage partition = requireNonNull(topic.partition(partitionId));
         boolean online = requireNonNull(image.cluster().broker(broker)).hasOnlineDirectory(directory);
         IntPredicate others = inOnlineDirectory(partition, image.cluster()::isActive);
-        PartitionChangeBuilder changer = new PartitionChangeBuilder(partition, rules,
-                id -> id == broker ? online && image.cluster().isActive(id) : others.test(id), minIsr(topic.name()));
-        changer.leadsLast(inMaintenance::contains).election(election(topic, partition)).directory(broker, directory)
+        PartitionChangeBuilder changer = newBuilder(topic, partition,
+                id -> id == broker ? online && image.cluster().isActive(id) : others.test(id));
+        changer.election(election(topic, partition)).directory(broker, directory)
                 .isr(online ? partition.isr() : without(partition.isr(), broker));
         return changer.uncleanShutdown(isIncomplete ? List.of(broker) : List.of())
                 .change(topic.id(), partitionId);
@@ -267,8 +270,13 @@ public final class LeadershipChanges {
 
     /** Starts a change of a partition. Leaders must be active brokers whose directory is online. */
     public PartitionChangeBuilder changer(TopicImage topic, PartitionImage partition, IntPredicate active) {
-        return new PartitionChangeBuilder(partition, rules, inOnlineDirectory(partition, active), minIsr(topic.name()))
-                .leadsLast(inMaintenance::contains);
+        return newBuilder(topic, partition, inOnlineDirectory(partition, active));
+    }
+
+    private PartitionChangeBuilder newBuilder(TopicImage topic, PartitionImage partition, IntPredicate mayLead) {
+        return new PartitionChangeBuilder(partition, rules, mayLead, minIsr(topic.name()))
+                .leadsLast(inMaintenance::contains)
+                .canConfirm(id -> requireNonNull(image.cluster().broker(id)).isSeedlog());
     }
 
     /** Starts a reassignment to these replicas, or changes the target of the one in progress (KIP-455). */
@@ -279,6 +287,19 @@ public final class LeadershipChanges {
                 partition.assignment().adding().stream()).sorted().toList();
         return changer(topic, partition, image.cluster()::isActive)
                 .assignment(Stream.concat(wanted.stream(), removing.stream()).toList(), removing, adding);
+    }
+
+    /**
+     * Starts a change that cancels a reassignment. An added replica that is still catching up is removed immediately.
+     * An added replica that could be elected may hold the only intact log, and so may any replica of a leaderless
+     * partition. Such replicas are removed by a reassignment back to the original replicas.
+     */
+    public PartitionChangeBuilder canceller(TopicImage topic, PartitionImage partition, List<Integer> original) {
+        List<Integer> retained = partition.replicas().stream().filter(id -> !original.contains(id))
+                .filter(id -> partition.mayBeElected(id) || !partition.hasLeader()).sorted().toList();
+        // The retained replicas still count as added, so a repeated cancellation has the same result.
+        return changer(topic, partition, image.cluster()::isActive)
+                .assignment(Stream.concat(original.stream(), retained.stream()).toList(), retained, retained);
     }
 
     /** The active brokers whose replica of this partition is in an online directory. */

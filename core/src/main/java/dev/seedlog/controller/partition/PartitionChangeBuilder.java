@@ -7,6 +7,7 @@ import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.ReplicaAssignment;
 import dev.seedlog.wire.IntList;
 import dev.seedlog.wire.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
@@ -54,12 +55,14 @@ public final class PartitionChangeBuilder {
 
     private final PartitionImage partition;
     private final Rules rules;
-    private final IntPredicate mayLead;
     private final int minIsr;
+    private IntPredicate mayLead;
     private Election election = Election.ONLINE;
     private List<Integer> uncleanShutdown = List.of();
     private IntPredicate incompleteMayLead = broker -> false;
     private IntPredicate leadsLast = broker -> false;
+    private IntPredicate canConfirm = broker -> false;
+    private int confirmedBy = PartitionImage.NO_LEADER;
     private LeaderRecoveryState targetRecovery;
     private int movedReplica = PartitionImage.NO_LEADER;
     @LateInit
@@ -143,6 +146,18 @@ public final class PartitionChangeBuilder {
         return this;
     }
 
+    /** Sets the brokers that, as leaders, confirm a reassignment that is ready. Apache Kafka brokers do not. */
+    PartitionChangeBuilder canConfirm(IntPredicate isSeedlog) {
+        canConfirm = isSeedlog;
+        return this;
+    }
+
+    /** Records that the leader requested this change in the current partition epoch, and so still has its log. */
+    PartitionChangeBuilder confirmedBy(int broker) {
+        confirmedBy = broker;
+        return this;
+    }
+
     /** The change record, or null if nothing changes. */
     public @Nullable MetadataRecord change(Uuid topicId, int partitionId) {
         completeReassignment();
@@ -158,26 +173,35 @@ public final class PartitionChangeBuilder {
     }
 
     /**
-     * Completes a reassignment when all added replicas are in sync. If it removes more replicas than it adds, all
-     * remaining replicas must be in sync, because otherwise the ISR could lose most of its members. A replica is
-     * only removed if min.insync.replicas of the remaining ones, or all of them, are in sync. Until then it may be the
-     * only one that still has the records.
+     * Completes a reassignment that {@linkplain ReplicaAssignment#isReadyToComplete is ready}.
+     *
+     * <p>A broker that has just lost its disk stays in the ISR until its session expires, so ISR membership does not
+     * prove that the remaining replicas have the records. Replicas are therefore removed in two steps. First a
+     * remaining replica becomes the leader. Then that leader confirms the removal with an AlterPartition request. If
+     * it has failed instead, it is fenced, and the old replicas can still take over.
      */
     private void completeReassignment() {
         if (removing.isEmpty() && adding.isEmpty()) {
             return;
         }
-        List<Integer> newIsr = without(isr, removing);
-        List<Integer> newReplicas = without(replicas, removing);
-        List<Integer> awaited = adding.size() < removing.size() ? newReplicas : without(adding, removing);
-        if (newIsr.isEmpty() || newReplicas.isEmpty() || !newIsr.containsAll(awaited)) {
+        var assignment = new ReplicaAssignment(IntList.copyOf(replicas), directories(), IntList.copyOf(removing),
+                IntList.copyOf(adding));
+        if (!assignment.isReadyToComplete(isr, minIsr)) {
             return;
         }
-        if (!removing.isEmpty() && !isAtMinimum(newIsr, newReplicas)) {
-            return;
+        List<Integer> remainingIsr = without(isr, removing);
+        if (!removing.isEmpty()) {
+            if (remainingIsr.stream().noneMatch(mayLead::test)) {
+                return;
+            }
+            mayLead = mayLead.and(remainingIsr::contains);
+            int nextLeader = cleanLeader();
+            if (nextLeader != confirmedBy && canConfirm.test(nextLeader)) {
+                return;
+            }
         }
-        isr = newIsr;
-        replicas = newReplicas;
+        isr = remainingIsr;
+        replicas = assignment.target();
         removing = List.of();
         adding = List.of();
     }
@@ -232,8 +256,7 @@ public final class PartitionChangeBuilder {
      * first live replica, if it is allowed. Replicas that a reassignment adds come last, because they may be empty.
      */
     private int electLeader() {
-        int clean = firstOf(replica -> isClean(replica) && !leadsLast.test(replica));
-        clean = clean == PartitionImage.NO_LEADER ? firstOf(this::isClean) : clean;
+        int clean = cleanLeader();
         if (clean != PartitionImage.NO_LEADER) {
             return clean;
         }
@@ -250,6 +273,12 @@ public final class PartitionChangeBuilder {
             return chosen.orElse(PartitionImage.NO_LEADER);
         }
         return PartitionImage.NO_LEADER;
+    }
+
+    /** The best leader that has every acknowledged record, or {@link PartitionImage#NO_LEADER}. */
+    private int cleanLeader() {
+        int outsideMaintenance = firstOf(replica -> isClean(replica) && !leadsLast.test(replica));
+        return outsideMaintenance == PartitionImage.NO_LEADER ? firstOf(this::isClean) : outsideMaintenance;
     }
 
     /** The preferred leader in its election, else the present leader, else the first replica that is suitable. */

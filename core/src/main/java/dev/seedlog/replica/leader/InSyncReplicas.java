@@ -133,6 +133,11 @@ final class InSyncReplicas {
         return assignment.adding().containsInt(brokerId);
     }
 
+    /** Whether the committed ISR allows the controller to complete a reassignment. */
+    boolean isReassignmentReady(int minIsr) {
+        return assignment.isReadyToComplete(committed, minIsr);
+    }
+
     /** The state for metrics. */
     IsrStatus status(int minimum) {
         return new IsrStatus(committed.size(), replicas.size() - assignment.adding().size(), minimum,

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The AlterPartition requests of a {@link PartitionLeader}, one at a time. A request changes the ISR, or proposes the
- * same one so that the controller confirms the leadership.
+ * current ISR again in order to verify the leadership or to complete a reassignment.
  */
 final class IsrProposer {
 
@@ -64,7 +64,23 @@ final class IsrProposer {
 
     /** Sends a request if none is in flight. The response to an earlier one does not count, since it may be as old. */
     void checkLeadership() {
-        if (confirmedChecks < requestedChecks && !replicas().isProposing() && !leader.isEpochEnded()) {
+        if (confirmedChecks < requestedChecks) {
+            proposeUnchanged();
+        }
+    }
+
+    /**
+     * Asks the controller to complete a reassignment that is ready. The controller removes replicas only in response
+     * to an AlterPartition request, because the request shows that the leader is alive and has its log.
+     */
+    void confirmReassignment() {
+        if (replicas().isReassignmentReady(leader.minInsyncReplicas())) {
+            proposeUnchanged();
+        }
+    }
+
+    private void proposeUnchanged() {
+        if (!replicas().isProposing() && !leader.isEpochEnded()) {
             log.probes().report(LOG, new ReplicaEvent.ProposedSameIsr(log.partition(), context.brokerId()));
             propose(replicas().unchanged());
         }

@@ -80,6 +80,7 @@ public final class PartitionLeader extends ServedPartition {
         if (settings.flushedAcks() && log.flushedEndOffset() < log.logEndOffset()) {
             log.requestFlush();
         }
+        proposer.confirmReassignment();
     }
 
     private void begin(PartitionImage image) {
@@ -356,6 +357,7 @@ public final class PartitionLeader extends ServedPartition {
         } else {
             // A dead follower that was caught up no longer holds the high watermark back.
             noteIfMoved();
+            proposer.confirmReassignment();
         }
     }
 
@@ -415,6 +417,7 @@ public final class PartitionLeader extends ServedPartition {
     public void updateSettings(TopicSettings newSettings) {
         settings = newSettings;
         noteIfMoved();
+        proposer.confirmReassignment();
     }
 
     /**
@@ -445,6 +448,7 @@ public final class PartitionLeader extends ServedPartition {
             advanceHighWatermark();
         }
         proposer.checkLeadership();
+        proposer.confirmReassignment();
         // Waiting requests also depend on the ISR and on live replicas, so they are checked even if no offset has
         // changed.
         context.moved().accept(log);

@@ -159,8 +159,9 @@ class AlterPartitionReassignmentsHandlerTest {
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(cancel().errorCode()), "broker 1 has no usable log");
         cluster.assign(1, ControllerFixture.directory(1), topic, 0);
         assertEquals(ErrorCode.NONE, error(cancel().errorCode()));
+        assertEquals(IntList.of(0, 1, 2), partition().replicas(), "the only in-sync replica stays");
 
-        assertEquals(1, partition().leader());
+        alterIsr(0, 1, 2);
         assertEquals(IntList.of(0, 1), partition().replicas());
     }
 

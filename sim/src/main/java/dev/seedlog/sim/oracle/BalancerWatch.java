@@ -13,11 +13,9 @@ import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.RecordApplier;
 import dev.seedlog.metadata.ReplicaChange;
 import dev.seedlog.metadata.TopicPartitionId;
-import dev.seedlog.sim.cluster.ChangedPartition;
 import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +40,6 @@ final class BalancerWatch implements MetadataReplay.Observer {
         MetadataImage image = before;
         for (MetadataRecord record : records) {
             MetadataImage next = RecordApplier.ANY_VERSION.apply(image, record, 0);
-            ChangedPartition.forEach(image, next, this::checkSuccessors);
             checkNewMoves(BalancerImage.of(image), next);
             if (record.value() instanceof UnregisterBrokerRecord gone) {
                 checkUnregistration(image, gone.brokerId());
@@ -50,19 +47,6 @@ final class BalancerWatch implements MetadataReplay.Observer {
             image = next;
         }
         checkMaintenance(after);
-    }
-
-    /** A reassignment may drop an old replica only if the new ones are in sync. */
-    private void checkSuccessors(ChangedPartition change) {
-        List<Integer> old = new ArrayList<>(change.was().replicas());
-        old.removeAll(change.was().assignment().adding());
-        PartitionImage is = change.is();
-        if (!is.replicas().containsAll(old)
-                && !is.replicas().stream().allMatch(id -> old.contains(id) || is.isr().contains(id))) {
-            recorder.broken("unsafe-move", Scope.of(change.partition()),
-                    change.partition() + " has moved from " + old + " to "
-                            + is.replicas() + ", but its ISR is " + is.isr());
-        }
     }
 
     private void checkNewMoves(BalancerImage before, MetadataImage image) {
@@ -117,7 +101,10 @@ final class BalancerWatch implements MetadataReplay.Observer {
             return;
         }
         forEachPartition(image, (name, partition) -> {
+            // In the last step of a reassignment, a replica that is being removed must not lead.
+            boolean isCompleting = partition.assignment().isReadyToComplete(partition.isr(), 1);
             if (inMaintenance.contains(partition.leader()) && partition.isr().stream()
+                    .filter(id -> !isCompleting || !partition.assignment().removing().containsInt(id))
                     .anyMatch(id -> !inMaintenance.contains(id) && canLead(image.cluster().broker(id), partition))) {
                 recorder.broken("maintenance-ignored", Scope.of(name), "broker " + partition.leader() + " leads " + name
                         + " with the ISR " + partition.isr() + ", but only " + inMaintenance + " are in maintenance");

@@ -75,6 +75,7 @@ public final class ClusterOracle {
             decisions.onCommitted(record);
             events.onEvent(node, record);
         }, deadlines));
+        decisions.observeMetadata(new ReplicaRemovalWatch(recorder));
         if (BalancerDraw.isIn(plan.topology())) {
             throttles = new ThrottleWatch(recorder);
             decisions.observeMetadata(throttles);

@@ -38,6 +38,13 @@ public final class ScenarioOperator {
         return this;
     }
 
+    /** Starts to move the leader's replica of a partition to another log directory. */
+    public ScenarioOperator moveToDirectory(String partition, String directory) {
+        admin.have(partition + " moves to " + directory,
+                PlacementCalls.moveToDirectory(ScenarioContext.partition(partition), directory));
+        return this;
+    }
+
     /** Raises the number of partitions of a topic. */
     public ScenarioOperator grow(String topic, int partitions) {
         admin.have(topic + " has " + partitions + " partitions", TopicCalls.addPartitions(topic, partitions));
