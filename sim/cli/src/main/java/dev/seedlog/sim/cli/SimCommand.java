@@ -89,6 +89,11 @@ final class SimCommand implements Callable<Integer> {
                     + " Prints only bad seeds, and saves and shrinks the first one of each cause.")
     private @Nullable String duration;
 
+    @Option(names = "--search", paramLabel = "FOLDER",
+            description = "With --for, runs a resumable search at low priority on a private build of the current"
+                    + " commit. Saves every failure and the totals per commit in this folder.")
+    private @Nullable Path searchFolder;
+
     @Option(names = "--shrink-for", paramLabel = "TIME",
             description = "The limit for shrinking each cause, with --for (default: 2m).")
     private String shrinkFor = "2m";
@@ -143,6 +148,7 @@ final class SimCommand implements Callable<Integer> {
             + " its plan seed-N.edn in this folder. A violation of safety is never skipped.")
     private @Nullable Path openFolder;
 
+    private @Nullable SeedSearch search;
     private OpenSeeds open = OpenSeeds.NONE;
     @LateInit
     private Duration shrinkLimit;
@@ -172,6 +178,27 @@ final class SimCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SeedChoice choice = choice();
+        return searchFolder == null ? run(choice) : resumeSearch(searchFolder, choice);
+    }
+
+    private int resumeSearch(Path folder, SeedChoice fresh) {
+        PrintWriter out = spec.commandLine().getOut();
+        try (SeedSearch opened = SeedSearch.open(folder, BuildVersion.commit())) {
+            search = opened;
+            saveFolder = opened.directory();
+            long first = opened.nextSeed().orElse(fresh.first());
+            opened.printTotals(out);
+            out.println("searching from seed " + first + "; results are saved in " + saveFolder);
+            out.flush();
+            int status = run(new SeedChoice(first, fresh.last(), fresh.limit()));
+            opened.printTotals(out);
+            return status;
+        } catch (IOException | UncheckedIOException e) {
+            throw usage("--search " + folder + ": " + (e.getClass() == IOException.class ? e.getMessage() : e));
+        }
+    }
+
+    private int run(SeedChoice choice) {
         failures = new Failures(spec.commandLine(), duration == null || json ? null : saveFolder,
                 withoutIds.isEmpty() ? "" : " --without " + String.join(",", withoutIds));
         firstRun = new RunProgress(SwarmDraw.draw(choice.first()));
@@ -260,7 +287,11 @@ final class SimCommand implements Callable<Integer> {
             if (twice) {
                 first.add(result);
             }
-            print(choice, table, runOf(result));
+            Run finished = runOf(result);
+            if (search != null) {
+                search.record(finished);
+            }
+            print(choice, table, finished);
         });
         int status = all.exitStatus();
         if (twice) {
@@ -399,6 +430,9 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private SeedChoice choice() {
+        if (searchFolder != null) {
+            validateSearch();
+        }
         SeedChoice choice;
         try {
             choice = SeedChoice.of(seed, seeds, duration);
@@ -421,7 +455,8 @@ final class SimCommand implements Callable<Integer> {
         if (!choice.single() && plans.isGiven()) {
             throw usage("--plan, --shrink, --java and --timeline need --seed");
         }
-        if (duration != null && !json && !(Files.isDirectory(saveFolder) && Files.isWritable(saveFolder))) {
+        if (duration != null && !json && searchFolder == null
+                && !(Files.isDirectory(saveFolder) && Files.isWritable(saveFolder))) {
             throw usage(
                     "failing plans cannot be saved in " + saveFolder.toAbsolutePath() + "; give --save-in a folder");
         }
@@ -430,6 +465,19 @@ final class SimCommand implements Callable<Integer> {
             throw usage("--trace and --compare-trace exclude each other");
         }
         return choice;
+    }
+
+    /** The totals of a search are only comparable if it always runs fresh seeds with the same options. */
+    private void validateSearch() {
+        if (duration == null) {
+            throw usage("--search needs --for");
+        }
+        for (String option : List.of("--seed", "--seeds", "--save-in", "--without", "--skip-open", "--twice",
+                "--json")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw usage("--search cannot be combined with " + option);
+            }
+        }
     }
 
     private Set<FaultKind> without() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.cli.BuildVersion;
 import dev.seedlog.cli.SeedlogCommand;
 import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.draw.SwarmDraw;
@@ -129,5 +130,42 @@ class ReplayCommandTest {
         assertEquals(List.of(), PlanFile.read(dir.resolve("seed-1.shrunk-2.edn")).faults());
         assertEquals("hot-loop", PlanFile.read(dir.resolve("seed-2.shrunk.edn")).violation());
         assertFalse(Files.exists(dir.resolve("seed-3.shrunk.edn")));
+    }
+
+    @Test
+    void aSearchResumesAfterItsLastCompleteResultAndSavesEveryFailure() throws IOException {
+        Files.writeString(Files.createDirectory(dir.resolve("older")).resolve("seeds.tsv"), "7\tok\n8\thot-loop\n");
+        Path results = writeSearchResults("40\tok\n41\tlost-wr");
+
+        assertEquals(1, searchUntilFirstFailure());
+        assertEquals(1, searchUntilFirstFailure());
+
+        assertEquals("40\tok\n41\tlost-write\n42\tlost-write\n", Files.readString(results));
+        assertEquals("lost-write", PlanFile.read(results.resolveSibling("seed-41.edn")).violation());
+        assertEquals("lost-write", PlanFile.read(results.resolveSibling("seed-42.edn")).violation());
+        assertPrinted("commit older: 2 seeds in total, 1 failed\n  hot-loop: 8\n");
+        assertPrinted(": 3 seeds in total, 2 failed\n  lost-write: 41, 42\n");
+    }
+
+    @Test
+    void aSearchRejectsCorruptResultsAndOptionsThatWouldDistortItsTotals() throws IOException {
+        Path results = writeSearchResults("40\tok\nnonsense\n");
+
+        assertEquals(2, searchUntilFirstFailure());
+        assertPrinted(results + ", line 2: expected a seed and a result");
+        assertEquals(2, execute(new SimCommand(), "--for", "1s", "--search", dir, "--without", "kill"));
+        assertPrinted("--search cannot be combined with --without");
+    }
+
+    private Path writeSearchResults(String text) throws IOException {
+        try (var search = SeedSearch.open(dir, BuildVersion.commit())) {
+            return Files.writeString(search.directory().resolve("seeds.tsv"), text);
+        }
+    }
+
+    private int searchUntilFirstFailure() {
+        var command = new SimCommand(seed -> result(SwarmDraw.draw(seed), "lost-write"),
+                any -> result(any, "lost-write"));
+        return execute(command, "--for", "1h", "--search", dir, "--stop-at-first");
     }
 }
