@@ -3,7 +3,10 @@ package dev.seedlog.log;
 import dev.seedlog.base.BufferSlice;
 import java.util.Arrays;
 
-/** The batches that a turn appends to one log. Their buffers must stay unchanged until the write at the turn's end. */
+/**
+ * Collects the batches appended to a log during one event loop iteration. The batches are not copied, so their buffers
+ * must remain unchanged until they are written at the end of the iteration.
+ */
 final class AppendQueue {
 
     private static final int FIRST_CAPACITY = 4;

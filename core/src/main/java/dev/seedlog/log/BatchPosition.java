@@ -3,13 +3,13 @@ package dev.seedlog.log;
 import dev.seedlog.base.FileRegion;
 
 /**
- * A batch found in a log.
+ * A record batch located by a log lookup.
  *
- * @param baseOffset its first offset
- * @param lastOffset its last offset
- * @param maxTimestampMs its records' largest timestamp
+ * @param baseOffset the first offset in the batch
+ * @param lastOffset the last offset in the batch
+ * @param maxTimestampMs the largest record timestamp in the batch
  * @param leaderEpoch the epoch of the leader that appended it
- * @param region its bytes; the caller must release the reference
+ * @param region the file region that contains the batch; the caller must release the reference
  */
 public record BatchPosition(long baseOffset, long lastOffset, long maxTimestampMs, int leaderEpoch,
         FileRegion region) {

@@ -6,8 +6,9 @@ import dev.seedlog.log.segment.SegmentSummary;
 import dev.seedlog.record.RecordBatch;
 
 /**
- * Checks the base offsets and leader epochs of a segment's batches, before a reader makes them permanent. The
- * reader checks their checksums.
+ * Validates base offsets and leader epochs while a segment is read sequentially, so that a reader such as the log
+ * cleaner does not copy corrupt values into a new file. The batch CRC does not cover these two fields. The caller is
+ * responsible for verifying the CRC.
  */
 public final class BatchSequence {
 
@@ -26,7 +27,7 @@ public final class BatchSequence {
     /**
      * Checks the next batch.
      *
-     * @throws CorruptFileException if it does not continue the one before
+     * @throws CorruptFileException if the batch's offset or leader epoch is inconsistent with the log
      */
     public void check(RecordBatch batch) {
         check(log, segment, nextOffset, batch);
@@ -34,7 +35,7 @@ public final class BatchSequence {
         nextOffset = batch.nextOffset();
     }
 
-    /** Checks a batch of a segment that follows the offset {@code nextOffset - 1}. */
+    /** Checks a single batch, given that the previous batch ended with offset {@code nextOffset - 1}. */
     static void check(LogView log, Segment segment, long nextOffset, RecordBatch batch) {
         if (batch.baseOffset() < nextOffset || log.isLoss(nextOffset, batch.baseOffset()) || log.hasWrongEpoch(batch)) {
             throw new CorruptFileException(segment.file().path(), "offset " + batch.baseOffset() + " of leader epoch "
@@ -45,7 +46,8 @@ public final class BatchSequence {
     /**
      * Checks the segment after its last batch.
      *
-     * @throws CorruptFileException if it does not end at this offset, or has other offsets than it had
+     * @throws CorruptFileException if the batches do not end at {@code endOffset} (apart from permitted gaps), or their
+     *     offsets do not match the segment's offset checksum
      */
     public void checkEnd(long endOffset) {
         if (nextOffset > endOffset || log.isLoss(nextOffset, endOffset)

@@ -10,7 +10,10 @@ import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
 
-/** A log as the cleaner sees it. The cleaner reads segments and replaces them. It cannot append, or move an offset. */
+/**
+ * The log operations available to the log cleaner. The cleaner can read and replace segments, but cannot append records
+ * or change the log's offsets.
+ */
 public interface CompactableLog {
 
     LogContext context();
@@ -32,7 +35,7 @@ public interface CompactableLog {
 
     long logStartOffset();
 
-    /** The end of the records that may be compacted: the lower one of last stable offset and recovery point. */
+    /** The upper bound for compaction: the minimum of the last stable offset and the recovery point. */
     long cleanableEndOffset();
 
     /** The idempotent producers. Callers must not change them. */
@@ -41,7 +44,7 @@ public interface CompactableLog {
     /** The aborted transactions that have records between {@code fromOffset} and {@code upperBound}. */
     List<AbortedTransaction> abortedTransactions(long fromOffset, long upperBound);
 
-    /** Has the scrubber verify a segment that the cleaner cannot read. */
+    /** Asks the scrubber to verify a segment that the cleaner failed to read. */
     void suspect(Segment segment);
 
     /** Whether a truncation is pending. No segment may be replaced until it ends. */
@@ -49,29 +52,35 @@ public interface CompactableLog {
 
     boolean isClosed();
 
-    /** Whether a compaction runs, between {@link #beginCompaction} and {@link #endCompaction}. */
+    /** Whether a compaction is in progress, between {@link #beginCompaction} and {@link #endCompaction}. */
     boolean isCompacting();
 
-    /** Keeps retention from deleting segments. The log notifies the compaction if it is truncated or closed. */
+    /**
+     * Registers a compaction, which prevents retention from deleting segments. The compaction is notified if the log is
+     * truncated or closed.
+     */
     void beginCompaction(OngoingCompaction compaction);
 
-    /** Starts to check the offsets of a segment's batches, from the first one on. */
+    /** Creates a validator for the batch offsets in a segment, positioned before the first batch. */
     BatchSequence sequenceOf(Segment segment);
 
-    /** Durably removes segments from the {@link Inventory} that will be replaced, and allows gaps below an offset. */
+    /**
+     * Durably updates the {@link Inventory} before a segment swap: removes the segments that are about to be replaced,
+     * and permits offset gaps below {@code compactedBelow}.
+     */
     void prepareReplacement(List<Segment> replaced, long compactedBelow, DiskDone done);
 
     /** Makes the current recovery point, log start and high watermark durable. */
     void checkpoint(DiskDone done);
 
     /**
-     * Replaces segments by the compacted one that was made from them.
+     * Replaces a group of segments with the segment produced by compacting them.
      *
      * @param compactedBelow the end of the compacted range
      */
     void replaceSegments(List<Segment> replaced, Segment compacted, long compactedBelow);
 
-    /** Ends the compaction. Retention stays paused until {@link #resumeRetention} or its next check. */
+    /** Ends the compaction. Segment deletion resumes on {@link #resumeRetention} or at the next retention check. */
     void endCompaction();
 
     Uuid topicId();
@@ -79,6 +88,6 @@ public interface CompactableLog {
     /** See {@link PartitionLog#setFullyReplicated}. */
     boolean isFullyReplicated();
 
-    /** Deletes the segments below the log start that the compaction was reading. */
+    /** Deletes the segments below the log start offset that were kept because the compaction was reading them. */
     void resumeRetention();
 }

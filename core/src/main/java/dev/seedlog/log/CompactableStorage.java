@@ -11,7 +11,7 @@ import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 import java.util.List;
 
-/** The cleaner's access to a {@link LogStorage}. */
+/** Adapts a {@link LogStorage} to the restricted interface used by the log cleaner. */
 final class CompactableStorage implements CompactableLog {
 
     private final LogStorage storage;

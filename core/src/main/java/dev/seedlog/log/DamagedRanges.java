@@ -18,16 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The records that a log should have and lacks: at its start, in its middle, or at its end. The log serves the records
- * around them, and a read that reaches them fails. A replica repairs the first range by fetching at its start. A range
- * ends when it is overwritten ({@code RangeRepair}), truncated, or below the log start. {@link DamageMarker}s let the
- * next start find it again.
+ * Tracks the offset ranges of a log that are corrupt or missing, so that the log can stay online while it is repaired.
+ * A range can be at the start, in the middle or at the end of the log. Reads that reach a range fail, while the
+ * surrounding records remain readable. A range whose records are missing, rather than corrupt, is called a hole.
  *
- * <p>A log that has lost files may have lost its end, too, and cannot know how much. This {@linkplain #isEndMissing
- * last range} lasts until the controller knows of it. From then on, the replica merely lags.
+ * <p>A replica repairs the first range by fetching from the range's start offset. A range is removed once it has been
+ * overwritten with the original batches ({@code RangeRepair}), has been truncated away, or falls below the log start
+ * offset. {@link DamageMarker} files allow recovery to find the ranges again after a restart.
  *
- * <p>Only a {@code SegmentVerification} decides that bytes are damaged. A reader that fails merely {@linkplain #suspect
- * suspects} them, and the {@code LogScrubber} verifies them at once.
+ * <p>A log that has lost files may also have lost an unknown number of records at its tail. This is represented by an
+ * {@linkplain #isEndMissing open-ended range} after the log end offset, which remains until the controller has been
+ * told about the loss. After that, the replica is treated like any lagging replica.
+ *
+ * <p>Only a {@code SegmentVerification} can declare bytes corrupt. A failed read just reports the bytes as
+ * {@linkplain #suspect suspect}, and the {@code LogScrubber} verifies them immediately.
  */
 public final class DamagedRanges {
 
@@ -39,11 +43,16 @@ public final class DamagedRanges {
     private final TopicPartition partition;
     private final SegmentList segments;
     @LateInit
+    /** The log that these ranges belong to; see {@link #track}. */
     private LogView log;
+    /** The ranges of all segments, as collected by the last {@link #refresh}. */
     private List<DamagedRange> ranges = List.of();
+    /** The marker files that are expected to exist in the partition directory. */
     private List<DamageMarker> markers = List.of();
+    /** Verification requests waiting for the scrubber, oldest first. */
     private List<Suspicion> suspicions = List.of();
     private long firstUndecidedOffset = Long.MAX_VALUE;
+    /** The segment last reported as suspect, at {@link #lastSuspectedNanos}. Used to rate-limit verification. */
     private @Nullable Segment lastSuspected;
     private long lastSuspectedNanos;
     private boolean overwriting;
@@ -52,7 +61,7 @@ public final class DamagedRanges {
     private Runnable onSuspected = () -> {};
     private Runnable onChanged = () -> {};
 
-    /** A part of the log to verify: {@code sizeBytes} from the batch with {@code offset} on. */
+    /** A request to verify {@code sizeBytes} bytes, starting at the batch that contains {@code offset}. */
     record Suspicion(long offset, long sizeBytes) {
     }
 
@@ -62,7 +71,7 @@ public final class DamagedRanges {
         this.segments = segments;
     }
 
-    /** Follows the log that owns these ranges from now on. */
+    /** Associates these ranges with a log, replacing any previous owner. */
     public void track(LogView owner) {
         log = owner;
     }
@@ -72,12 +81,12 @@ public final class DamagedRanges {
         onChanged = changed;
     }
 
-    /** Whether no damage is known. */
+    /** Whether the log has no known corrupt or missing records. */
     public boolean isEmpty() {
         return ranges.isEmpty();
     }
 
-    /** Whether the log lacks nothing but damaged batches: it has no hole, and its producer state is complete. */
+    /** Whether the log is intact apart from corrupt batches: it has no holes and its producer state is complete. */
     public boolean hasOnlyDamagedBatches() {
         return markers.stream().allMatch(marker -> marker.kind() == DamageMarker.Kind.DAMAGED)
                 && ranges.stream().noneMatch(DamagedRange::isHole);
@@ -88,7 +97,7 @@ public final class DamagedRanges {
         return ranges;
     }
 
-    /** Has the batches at an offset and {@code sizeBytes} after them verified, because a reader has failed there. */
+    /** Asks the scrubber to verify {@code sizeBytes} bytes starting at an offset where a read failed. */
     public void suspect(long offset, long sizeBytes) {
         Suspicion suspicion = new Suspicion(offset, sizeBytes);
         if (log.kind().isRepairable() && suspicions.size() < MAX_SUSPICIONS && !suspicions.contains(suspicion)) {
@@ -99,7 +108,7 @@ public final class DamagedRanges {
         }
     }
 
-    /** Has the segment verified whose file or index an error names, if it names one. */
+    /** Asks the scrubber to verify the segment that an error refers to, if any. */
     public void suspect(CorruptFileException error) {
         Segment segment = segmentNamedBy(error);
         if (segment != null) {
@@ -107,7 +116,10 @@ public final class DamagedRanges {
         }
     }
 
-    /** Has a segment and its indexes verified. Errors that go on without a finding cause one verification a minute. */
+    /**
+     * Asks the scrubber to verify a segment and its indexes. If errors on the same segment continue but no corruption
+     * is found, the segment is verified only once per minute.
+     */
     void suspect(Segment segment) {
         long nowNanos = context.clock().nanoTime();
         if (segment != lastSuspected || nowNanos - lastSuspectedNanos > SUSPECT_AGAIN_NANOS) {
@@ -117,7 +129,7 @@ public final class DamagedRanges {
         }
     }
 
-    /** The segment whose file or index an error names. */
+    /** Returns the segment whose log file or transaction index is named in the error, or null. */
     public @Nullable Segment segmentNamedBy(CorruptFileException error) {
         String name = error.path().substring(error.path().lastIndexOf('/') + 1);
         boolean isOfSegment = name.endsWith(LogFileNames.LOG) || name.endsWith(LogFileNames.TXN_INDEX);
@@ -125,20 +137,20 @@ public final class DamagedRanges {
         return number < 0 ? null : segments.get(number);
     }
 
-    /** The indexes of a segment were rebuilt. The listener is notified, because they may have stopped the cleaner. */
+    /** Notifies the listener after an index rebuild, because the corrupt indexes may have stopped the log cleaner. */
     void onIndexesRebuilt() {
         lastSuspected = null;
         onChanged.run();
     }
 
-    /** Removes and returns the oldest suspicion; null if there is none. */
+    /** Removes and returns the oldest verification request, or null if there is none. */
     @Nullable Suspicion takeSuspicion() {
         return suspicions.isEmpty() ? null : suspicions.remove(0);
     }
 
     /**
-     * Adds a hole that reaches to the end of a segment, unless there is one. It may cover the batches of the segment,
-     * if they are not the right ones.
+     * Marks the records from {@code startOffset} to the end of a segment as missing, unless a known range already ends
+     * there. The range may include batches that are present in the file but are not the expected batches.
      *
      * @param endOffset the base offset of the next segment, or the log end
      */
@@ -149,18 +161,18 @@ public final class DamagedRanges {
         }
     }
 
-    /** Whether the log may have fewer records than it had, and the controller may not know that yet. */
+    /** Whether the log may have lost records at its tail without the controller knowing yet. */
     public boolean isEndMissing() {
         return endMissing;
     }
 
-    /** Adds the range after the log end, if the log is {@linkplain LogKind#isRepairable repairable}. */
+    /** Records that the log may have lost its tail, if the log is {@linkplain LogKind#isRepairable repairable}. */
     public void addMissingEnd() {
         endMissing = log.kind().isRepairable();
         refresh();
     }
 
-    /** Removes the range after the log end, because the controller knows of it, or has no better replica. */
+    /** Clears the missing-tail range once the controller knows about the loss or has no better replica. */
     public void removeMissingEnd() {
         if (endMissing && context.health().isOnline()) {
             endMissing = false;
@@ -168,14 +180,15 @@ public final class DamagedRanges {
         }
     }
 
-    /** Whether all records must be fetched again. This ends when the log is empty. */
+    /** Whether the entire log must be fetched again. The flag is cleared when the log becomes empty. */
     public boolean isOutdated() {
         return outdated;
     }
 
     /**
-     * Sets whether the log has outlived its assignment, so that it may have missed tombstones and markers which have
-     * expired since. One range then covers all records. It has no marker, because the metadata has the evidence.
+     * Sets whether the log is left over from an earlier replica assignment. Such a log may have missed tombstones and
+     * transaction markers that have since expired, so a single range covers all of its records. No marker file is
+     * needed, because the condition can be detected again from the cluster metadata.
      */
     public void setOutdated(boolean isOutdated) {
         if (outdated != isOutdated) {
@@ -193,7 +206,7 @@ public final class DamagedRanges {
         refresh();
     }
 
-    /** Removes the holes, and returns the offset after those at the log start. */
+    /** Accepts all holes as lost, and returns the log start offset advanced past any leading holes. */
     long acceptHoles() {
         long startOffset = log.logStartOffset();
         for (DamagedRange range : ranges) {
@@ -210,12 +223,12 @@ public final class DamagedRanges {
         return startOffset;
     }
 
-    /** Whether a range has this offset. */
+    /** Whether the offset lies in a corrupt or missing range. */
     boolean has(long offset) {
         return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.overlaps(offset, offset + 1));
     }
 
-    /** Fails a read that would pass over damage between two offsets. */
+    /** Throws {@link CorruptFileException} if the given offsets overlap a corrupt or missing range. */
     void checkReadable(long fromOffset, long toOffset) {
         for (int i = 0; i < ranges.size(); i++) {
             if (ranges.get(i).overlaps(fromOffset, toOffset)) {
@@ -224,31 +237,34 @@ public final class DamagedRanges {
         }
     }
 
-    /** The start of the oldest transaction whose outcome the damage hides; {@link Long#MAX_VALUE} without one. */
+    /**
+     * The first offset of the oldest transaction whose outcome is unknown because of corruption, or
+     * {@link Long#MAX_VALUE} if there is no such transaction.
+     */
     long firstUndecidedOffset() {
         return firstUndecidedOffset;
     }
 
-    /** Notes the start of an overwrite; false if another one runs. */
+    /** Records the start of an in-place repair. Returns false if an in-place repair is already in progress. */
     boolean beginOverwrite() {
         boolean isFirst = !overwriting;
         overwriting = true;
         return isFirst;
     }
 
-    /** Whether an overwrite runs. */
+    /** Whether an in-place repair is in progress. */
     boolean isOverwriting() {
         return overwriting;
     }
 
-    /** Notes the end of an overwrite. The listener is notified even if the range is still there. */
+    /** Records the end of an in-place repair. The listener is notified even if the range was not repaired. */
     void endOverwrite() {
         overwriting = false;
         refresh();
         onChanged.run();
     }
 
-    /** The segment that has a range; null if the range is gone. */
+    /** Returns the segment that contains a range, or null if the range no longer exists. */
     @Nullable Segment segmentOf(DamagedRange range) {
         for (Segment segment : segments.all()) {
             if (segment.damage().ranges().contains(range)) {
@@ -258,14 +274,14 @@ public final class DamagedRanges {
         return null;
     }
 
-    /** Takes over the markers that recovery has found and examined. The next {@link #refresh} removes outdated ones. */
+    /** Registers the marker files that recovery has examined. The next {@link #refresh} deletes obsolete markers. */
     public void markersFound(List<DamageMarker> found) {
         List<DamageMarker> all = new ArrayList<>(markers);
         found.stream().filter(marker -> !markers.contains(marker)).forEach(all::add);
         markers = all;
     }
 
-    /** Updates the ranges and their markers, after a replay, a truncation or a move of the log start. */
+    /** Updates the ranges and marker files after a producer state replay, a truncation or a log start offset change. */
     public void refresh() {
         List<DamagedRange> now = new ArrayList<>(0);
         List<DamageMarker> wanted = new ArrayList<>(0);

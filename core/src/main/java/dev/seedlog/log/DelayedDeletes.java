@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Deletes renamed segments after {@code file.delete.delay.ms}, because running fetches may still read them. After a
- * crash, recovery deletes the rest.
+ * Deletes the files of removed segments after {@code file.delete.delay.ms}, because in-flight fetches may still be
+ * reading them. The files have already been renamed, so recovery deletes any that remain after a crash.
  */
 final class DelayedDeletes {
 
@@ -43,7 +43,7 @@ final class DelayedDeletes {
         }
     }
 
-    /** Deletes the files without their delay. No fetch may have read them. */
+    /** Deletes all pending files immediately. Only safe if no fetch has read from them. */
     void deleteAll() {
         timer.stop();
         while (!pending.isEmpty()) {
@@ -65,7 +65,7 @@ final class DelayedDeletes {
         }
     }
 
-    /** Closes the files. The next load of the log deletes them. */
+    /** Closes the pending files. They are deleted the next time the log is loaded. */
     void stop() {
         timer.stop();
         while (!pending.isEmpty()) {

@@ -17,20 +17,44 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flushes a log and tracks how much of it is flushed.
+ * Flushes a log asynchronously and tracks how much of the log is durable.
  *
- * <p>A round flushes the active segment, the segments and indexes sealed since the last round, and the directory if
- * files were added or removed. Requests during a round share the next one (group commit). After a round,
- * {@link OrderedOffsets#flushedEnd} is the log's end at the round's start. Only then producer snapshots and leader
- * epochs of those records are written. When these are durable too, {@link OrderedOffsets#recoveryPoint} follows.
+ * <p>An fsync is too slow to wait for on the event loop, so appends, rolls and truncations continue while it runs.
+ * Flushing the active segment is also not enough: a record survives a power failure only if the earlier segments and
+ * their directory entries survive too. Finally, the metadata files that recovery reads must not describe records that
+ * could still be lost. Flushing therefore has two phases:
+ *
+ * <ol>
+ *   <li>A <em>flush round</em> remembers the log end offset, then flushes the active segment, the segments and indexes
+ *       sealed since the previous round, and the directory if files were added or removed. When all of these operations
+ *       complete, {@link OrderedOffsets#flushedEnd} advances to the remembered offset.
+ *   <li>The <em>metadata phase</em> writes the producer snapshots, the leader epoch checkpoint and the
+ *       {@link Inventory} for the flushed records. When these files are durable, {@link OrderedOffsets#recoveryPoint}
+ *       advances. This phase can overlap with the next round.
+ * </ol>
+ *
+ * <p>All requests that arrive during a round are served by a single following round (group commit). For example, a
+ * round starts at log end offset 100, and two appends then extend the log to 120, each requesting a flush. The first
+ * round advances the flushed end offset only to 100. A second round covers both appends, while the metadata phase
+ * advances the recovery point to 100.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>The recovery point never exceeds the flushed end offset, which never exceeds the log end offset.
+ *   <li>At most one round and one metadata phase are in progress at a time.
+ *   <li>If the log is truncated during either phase, that phase advances no offset and is repeated, because the
+ *       remembered offset may now refer to different records.
+ *   <li>A failed flush is never retried. It takes the log directory offline.
+ * </ul>
  */
 final class FlushTracker {
 
-    /** The state of the flush round. IDLE and FLUSHING lead to each other; FLUSHING leads to FAILED. */
+    /** The flush state. The tracker alternates between IDLE and FLUSHING, and moves to FAILED if a round fails. */
     enum State {
-        /** No round runs. */
+        /** No flush round is in progress. */
         IDLE,
-        /** A round runs. */
+        /** A flush round is in progress. */
         FLUSHING,
         /** A flush failed: the directory is offline, and nothing is flushed any more. */
         FAILED,
@@ -43,39 +67,62 @@ final class FlushTracker {
     private final LogState log;
     private final Runnable onFlushed;
     private final InventoryFile inventory;
+    /** Writes the leader epoch checkpoint. Recreated when the partition directory is renamed. */
     private CheckpointFile epochsFile;
+    /** Sealed segments that no completed round has covered yet. */
     private final List<Segment> sealed = new ArrayList<>(0);
+    /** Producer snapshots waiting for their records to be flushed, in offset order. */
     private final List<ProducerSnapshot> snapshots = new ArrayList<>(0);
+    /** Recent producer snapshot writes, kept so that {@link #stop} can abandon them. */
     private final List<FileReplacement> replacements = new ArrayList<>(0);
     private final Timer flushTimer;
     private State state = State.IDLE;
+    /** Whether a flush was requested during a round or while flushing was paused. */
     private boolean again;
+    /** Whether flushing is paused by {@link #hold}. */
     private boolean held;
+    /** Whether the next round must flush the partition directory. */
     private boolean directoryChanged;
+    /** Whether the next round must flush the log directory, because the partition directory is new or renamed. */
     private boolean parentChanged;
+    /** Whether the next round must flush {@code partition.metadata}. */
     private boolean identityChanged;
+    /** Whether a crash may have left producer snapshots whose directory entries are not durable. */
     private boolean namesUncertain;
+    /** The number of records written since the last round started, for {@code flush.messages}. */
     private long unflushedRecords;
+    /** The number of segment rolls in this log that are not yet durable. */
     private int pendingRolls;
+    /** The round's outstanding disk operations, plus one while operations are still being submitted. */
     private int roundOperations;
+    /** When the round started, for the flush latency metric. */
     private long roundStartNanos;
+    /** The log end offset when the round started. */
     private long roundEndOffset;
+    /** The active segment's base offset when the round started. */
     private long roundBaseOffset;
+    /** The log's truncation count when the round started. */
     private long roundTruncations;
+    /** The sealed segments that the round covers. */
     private List<Segment> roundSealed = List.of();
+    /** The metadata phase's outstanding writes, plus one while writes are still being submitted. */
     private int metadataOperations;
+    /** The flushed end offset when the metadata phase started; the next recovery point. */
     private long metadataEndOffset;
+    /** The log's truncation count when the metadata phase started. */
     private long metadataTruncations;
     /** The leader epochs in the checkpoint; null if they are not known. */
     private @Nullable List<EpochEntry> writtenEpochs = List.of();
-    /** A killed process may have written files without flushing them. */
+    /** Whether a crashed process may have left unflushed data, so that even unmodified files must be flushed. */
     private boolean filesUncertain;
+    /** Callbacks to run when the metadata phase completes. */
     private final List<Runnable> onMetadataRest = new ArrayList<>(0);
+    /** The callback of a pending {@link #close}, or null. */
     private @Nullable Runnable onClosed;
 
     /**
-     * Creates the tracker of a log whose recovery point is set. {@code onFlushed} is called when the flushed end
-     * advances.
+     * Creates a tracker for a log whose recovery point is already initialized. {@code onFlushed} is called whenever the
+     * flushed end offset advances.
      */
     FlushTracker(LogState log, Runnable onFlushed) {
         this.log = log;
@@ -94,7 +141,7 @@ final class FlushTracker {
                 LogFileNames.LEADER_EPOCHS, this::encodeEpochs);
     }
 
-    /** The log's directory was renamed. Until the new name is durable, no further record counts as flushed. */
+    /** Called after the partition directory is renamed. The flushed end offset waits until the rename is durable. */
     void onDirectoryRenamed() {
         epochsFile = newEpochsFile();
         inventory.abandon();
@@ -102,8 +149,8 @@ final class FlushTracker {
     }
 
     /**
-     * The log's directory may be new. Before its parent and {@code partition.metadata} are flushed, no record counts as
-     * flushed.
+     * Called when the partition directory may be newly created. No record counts as flushed until the parent directory
+     * and {@code partition.metadata} have been flushed.
      */
     void onCreated() {
         identityChanged = !log.topicId.isZero();
@@ -111,12 +158,12 @@ final class FlushTracker {
         parentChanged = true;
     }
 
-    /** Files were added to the log's directory or removed from it. */
+    /** Called after files are added to or removed from the partition directory. */
     void onDirectoryChanged() {
         directoryChanged = true;
     }
 
-    /** The active segment was sealed. The roll is pending until its files and its producer snapshot are flushed. */
+    /** Called on a roll. The roll stays pending until the sealed segment and the producer snapshot are flushed. */
     void onRolled(Segment segment) {
         onSealed(segment);
         pendingRolls++;
@@ -128,12 +175,12 @@ final class FlushTracker {
         pendingRolls = 0;
     }
 
-    /** A segment was sealed and is not flushed as a whole yet. */
+    /** Adds a sealed segment to the next flush round. */
     void onSealed(Segment segment) {
         sealed.add(segment);
     }
 
-    /** The log was recovered: the next flush covers the parts that may not be durable. */
+    /** Called after recovery, so that the next flush covers everything that may not be durable. */
     void onRecovered(RecoveredState.Unflushed unflushed) {
         unflushed.snapshots().forEach(this::keep);
         if (unflushed.directoryMayBeNew()) {
@@ -148,8 +195,8 @@ final class FlushTracker {
     }
 
     /**
-     * The log was loaded after a kill: file contents and file names may not be durable, those of producer snapshots
-     * included.
+     * Called when the log is loaded after a crash. Neither file contents nor directory entries can be assumed to be
+     * durable. This includes the directory entries of producer snapshots.
      */
     private void onLoadedAfterKill() {
         directoryChanged = true;
@@ -158,7 +205,7 @@ final class FlushTracker {
         namesUncertain = !log.snapshots.isEmpty();
     }
 
-    /** A segment was removed: it needs no flush any more. */
+    /** Called when a segment is removed and no longer needs to be flushed. */
     void onRemoved(Segment segment) {
         sealed.remove(segment);
     }
@@ -168,7 +215,7 @@ final class FlushTracker {
         writtenEpochs = flushedEpochs();
     }
 
-    /** The file of the leader epochs is damaged. The next flush writes it again. */
+    /** Called when the leader epoch checkpoint is found to be corrupt. The next flush rewrites it. */
     void onEpochsDamaged() {
         writtenEpochs = null;
     }
@@ -181,12 +228,12 @@ final class FlushTracker {
         }
     }
 
-    /** Whether the last snapshot is large and still in memory. A roll would add another one. */
+    /** Whether the latest producer snapshot is large and still in memory. Each roll would buffer another snapshot. */
     boolean holdsLargeSnapshot() {
         return !snapshots.isEmpty() && snapshots.get(snapshots.size() - 1).bytes().length > LARGE_SNAPSHOT_BYTES;
     }
 
-    /** Writes a producer snapshot that recovery has rebuilt. */
+    /** Queues an existing producer snapshot for writing, for example a snapshot rebuilt by recovery. */
     void keep(ProducerSnapshot found) {
         snapshots.removeIf(pending -> pending.offset() == found.offset());
         snapshots.add(found);
@@ -198,7 +245,10 @@ final class FlushTracker {
         return metadataOperations > 0 || namesUncertain || !snapshots.isEmpty() && snapshots.get(0).offset() <= offset;
     }
 
-    /** Calls back in a later turn, when more snapshots are on disk; never if the directory goes offline before. */
+    /**
+     * Runs the callback when a metadata phase next completes, requesting a flush if necessary. The callback is never
+     * run if the log directory goes offline first.
+     */
     void awaitSnapshots(Runnable then) {
         onMetadataRest.add(then);
         if (metadataOperations == 0) {
@@ -206,7 +256,7 @@ final class FlushTracker {
         }
     }
 
-    /** Records were written: flushes them now or later, by {@code flush.messages} and {@code flush.ms}. */
+    /** Called after a write. Starts or schedules a flush according to {@code flush.messages} and {@code flush.ms}. */
     void onWritten(long records) {
         unflushedRecords += records;
         LogConfig config = log.config;
@@ -227,7 +277,7 @@ final class FlushTracker {
         directoryChanged = true;
     }
 
-    /** Flushes the log as it is now. If a round runs, another one follows it. */
+    /** Requests a flush of everything written so far. If a round is in progress, a new round starts after it. */
     void request() {
         if (held) {
             again = true;
@@ -239,12 +289,12 @@ final class FlushTracker {
         }
     }
 
-    /** Starts no further round until {@link #release}, so that the flushed end does not advance. */
+    /** Prevents new rounds from starting until {@link #release}, so that the flushed end offset stops advancing. */
     void hold() {
         held = true;
     }
 
-    /** Starts the round that was requested since {@link #hold}. */
+    /** Resumes flushing, and starts a round if a flush was requested since {@link #hold}. */
     void release() {
         held = false;
         if (again) {
@@ -252,7 +302,7 @@ final class FlushTracker {
         }
     }
 
-    /** Whether no flush is running, and no small file is being written. */
+    /** Whether no flush or metadata file write is in progress. */
     boolean isIdle() {
         return state == State.IDLE && metadataOperations == 0 && !inventory.isWriting();
     }
@@ -290,7 +340,7 @@ final class FlushTracker {
         onOperation(null);
     }
 
-    /** The files with unflushed content. An empty file has only its name, which the directory holds. */
+    /** The files with unflushed content. For an empty file, flushing the directory is sufficient. */
     private List<DiskFile> filesToFlush() {
         List<DiskFile> files = new ArrayList<>(1);
         Segment active = log.segments.active();
@@ -357,7 +407,7 @@ final class FlushTracker {
         state = State.IDLE;
         log.context.flushes().record(log.context.clock().nanoTime() - roundStartNanos);
         namesUncertain = false;
-        // The round flushed records that a truncation has removed since: another round is needed.
+        // If the log was truncated during the round, the flushed records may be gone, so another round is needed.
         boolean counts = roundTruncations == log.truncations;
         if (!counts) {
             log.context.probes().hit("log.flush.outdated");
@@ -375,7 +425,7 @@ final class FlushTracker {
         writeMetadata();
     }
 
-    /** Writes the snapshots and leader epochs of flushed records; then the recovery point follows. */
+    /** Runs the metadata phase: writes the metadata files for flushed records, then advances the recovery point. */
     private void writeMetadata() {
         if (metadataOperations > 0 || state == State.STOPPED || !log.context.health().isOnline()) {
             return;
@@ -414,7 +464,7 @@ final class FlushTracker {
         return LeaderEpochs.encode(writtenEpochs);
     }
 
-    /** The leader epochs of flushed records. An epoch without one is of no use when the log is loaded. */
+    /** The leader epochs of flushed records. Recovery has no use for an epoch without flushed records. */
     private List<EpochEntry> flushedEpochs() {
         return log.epochs.below(log.offsets.flushedEnd());
     }
@@ -462,10 +512,10 @@ final class FlushTracker {
         }
     }
 
-    /** Calls {@code closed} once the whole log is flushed: at once if it never had a record. */
+    /** Calls {@code closed} once the entire log is flushed, or immediately if the log has never had a record. */
     void close(Runnable closed) {
         if (log.offsets.end() == 0 && state == State.IDLE) {
-            // Recovery loads this log as empty, whatever a power failure leaves of it.
+            // Recovery loads this log as empty, no matter which of its files survive a power failure.
             closed.run();
             return;
         }

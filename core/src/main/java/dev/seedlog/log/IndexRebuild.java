@@ -17,9 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rebuilds the indexes and the producer snapshot of a segment in a loaded log, in slices. It replays the segment into a
- * producer state of its own, and writes new indexes beside the old ones, which serve until the end. It gives up if the
- * segments change meanwhile; the scrubber's next pass starts it again.
+ * Rebuilds a segment's indexes and producer snapshot incrementally while the log stays online. The segment is replayed
+ * into a separate producer state, and the new indexes are written next to the old indexes, which serve reads until the
+ * rebuild completes. If the log's segments change in the meantime, the rebuild is aborted and the next scrubber pass
+ * retries it.
  */
 final class IndexRebuild implements ProducerReplay.Observer {
 
@@ -49,7 +50,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
         log.indexRebuild = this;
     }
 
-    /** Whether a rebuild may start. It needs all batches, and no other change of the files. */
+    /** Whether a rebuild may start: all batches must be readable, and no other operation may be rewriting the files. */
     static boolean mayStart(LogStorage storage) {
         return storage.state.indexRebuild == null && isUndisturbed(storage);
     }
@@ -58,12 +59,12 @@ final class IndexRebuild implements ProducerReplay.Observer {
         return storage.state.damage.isEmpty() && storage.state.compaction == null && storage.isAppendable();
     }
 
-    /** Whether it is complete, or has given up. */
+    /** Whether the rebuild has completed or been aborted. */
     boolean hasEnded() {
         return log.indexRebuild != this;
     }
 
-    /** Does a part of the work, and returns the bytes that it has read, or {@link ScrubJob#WAITING}. */
+    /** Performs the next step. Returns the number of bytes read, or {@link ScrubJob#WAITING}. */
     int advance() {
         if (flushing > 0) {
             return ScrubJob.WAITING;
@@ -97,7 +98,8 @@ final class IndexRebuild implements ProducerReplay.Observer {
             return;
         }
         if (segment == log.segments.active()) {
-            // No start trusts the indexes of the active segment before they are sealed and flushed.
+            // No flush is needed: recovery does not trust the active segment's indexes until they are sealed and
+            // flushed.
             complete();
         } else {
             seal();
@@ -153,7 +155,7 @@ final class IndexRebuild implements ProducerReplay.Observer {
         indexes.delete();
     }
 
-    /** Stops because the log is closed. The next start deletes the unfinished files. */
+    /** Stops the rebuild when the log is closed. Unfinished files are deleted at the next startup. */
     void stop() {
         log.indexRebuild = null;
         indexes.close();

@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The content of {@code .seedlog_segments}: the facts against which recovery checks the other files of a log. The file
- * has the format of a checkpoint, with a checksum.
+ * The contents of {@code .seedlog_segments}, which lists a log's segments and checksums so that recovery can detect
+ * missing or corrupt files. The file uses Kafka's checkpoint format with an added checksum.
  *
- * @param startOffset a lower bound of the log start, for the case that its checkpoint is lost
+ * @param startOffset a lower bound on the log start offset, used if the log start offset checkpoint is lost
  * @param gapsBelow see {@link LogView#gapsBelow}
- * @param epochsChecksum the checksum of the leader epochs in their file, or {@link #NO_CHECKSUM}
- * @param segments the flushed segments, in ascending order. Only a clean shutdown gives the last one a summary
+ * @param epochsChecksum the checksum of the leader epoch checkpoint, or {@link #NO_CHECKSUM}
+ * @param segments the flushed segments in offset order. The last segment has a summary only after a clean shutdown
  */
 public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, List<Listed> segments) {
 
-    /** The leader epochs have no file, or one that is not to be believed. */
+    /** Indicates that the leader epoch checkpoint is absent or cannot be trusted. */
     public static final long NO_CHECKSUM = -1;
     /** The inventory of a log that was never flushed. It needs no file. */
     public static final Inventory EMPTY = new Inventory(0, 0, NO_CHECKSUM, List.of());
@@ -40,7 +40,7 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
     private static final int FIELDS = 2;
     private static final int SUMMARY_VALUES = 7;
 
-    /** A segment; its summary is null if it is not sealed, is being replaced, or has indexes that are not checked. */
+    /** A segment entry. The summary is null if the segment is unsealed, is being replaced or has unverified indexes. */
     public record Listed(long baseOffset, @Nullable SegmentSummary summary) {
     }
 
@@ -83,7 +83,7 @@ public record Inventory(long startOffset, long gapsBelow, long epochsChecksum, L
                 next.next(), next.next());
     }
 
-    /** This inventory with gaps allowed below an offset, and without the summaries of the segments that get them. */
+    /** Returns a copy that permits gaps below {@code belowOffset} and omits the summaries of the given segments. */
     public Inventory withGaps(long belowOffset, List<Long> baseOffsets) {
         return new Inventory(startOffset, Math.max(gapsBelow, belowOffset), epochsChecksum, segments.stream()
                 .map(each -> baseOffsets.contains(each.baseOffset) ? new Listed(each.baseOffset, null) : each)

@@ -12,8 +12,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link Inventory} of a log up to date. A segment is listed once its name is flushed, and has a summary once
- * it is sealed and flushed. Both end before a truncation or a compaction changes the segment.
+ * Keeps a log's {@link Inventory} file up to date. A segment is added to the inventory once its directory entry is
+ * durable. Its summary (size and checksums) is added once the segment is sealed and flushed. Entries and summaries are
+ * removed before a truncation or compaction invalidates them, so that recovery does not mistake the change for
+ * corruption.
  */
 final class InventoryFile {
 
@@ -24,7 +26,7 @@ final class InventoryFile {
     private boolean closing;
     /** The base offset of the active segment in the last flush. */
     private long flushedBaseOffset = -1;
-    /** The last flushed segment when the list was up to date. */
+    /** The last flushed segment at the time of the previous update. */
     private @Nullable Segment lastFlushed;
     /** The segments that a compaction replaces. */
     private List<Segment> replaced = List.of();
@@ -34,13 +36,13 @@ final class InventoryFile {
         this.log = log;
     }
 
-    /** A flush is complete that began when the segment at this offset was the active one. */
+    /** Called when a flush completes, with the base offset of the segment that was active when the flush started. */
     void onFlushed(long activeBaseOffset) {
         flushedBaseOffset = activeBaseOffset;
         changed |= closing;
     }
 
-    /** The content may have changed for another reason than a new segment. */
+    /** Called when the inventory may have changed for a reason other than a new segment. */
     void onChanged() {
         changed = true;
     }
@@ -50,14 +52,14 @@ final class InventoryFile {
         closing = true;
     }
 
-    /** A truncation is durable, so the offsets after the log end have no gaps. */
+    /** Called once a truncation is durable. Offset gaps are no longer permitted beyond the new log end offset. */
     void onTruncated() {
         log.offsets.forbidGapsAfterEnd();
         requestedGapsBelow = 0;
         changed = true;
     }
 
-    /** Whether {@link #update} may have something to write. Called after each flush, so it reads no list. */
+    /** Whether {@link #update} may have something to write. Runs after every flush, so it avoids building the list. */
     boolean isOutdated() {
         return changed || lastFlushed != log.segments.get(lastFlushedNumber());
     }
@@ -71,7 +73,7 @@ final class InventoryFile {
         return Math.max(0, log.segments.floor(end == flushedBaseOffset ? end : end - 1));
     }
 
-    /** Raises {@link LogView#gapsBelow} as soon as that is durable, and then calls {@code done}. */
+    /** Persists a higher {@link LogView#gapsBelow}, applies it once it is durable, and then calls {@code done}. */
     void allowGapsBelow(long offset, DiskDone done) {
         requestedGapsBelow = Math.max(requestedGapsBelow, offset);
         update(failure -> {
@@ -82,13 +84,13 @@ final class InventoryFile {
         });
     }
 
-    /** Unlists the segments that a compaction is about to replace, and allows its gaps. */
+    /** Removes the segments that compaction is about to replace, and permits offset gaps in the compacted range. */
     void prepareReplacement(List<Segment> segments, long compactedBelow, DiskDone done) {
         replaced = List.copyOf(segments);
         allowGapsBelow(compactedBelow, done);
     }
 
-    /** The compacted segment has taken their place, and is listed. */
+    /** Adds the compacted segment to the inventory after it has replaced the original segments. */
     void onReplaced() {
         replaced = List.of();
         update();
@@ -109,7 +111,7 @@ final class InventoryFile {
         }
     }
 
-    /** Makes the current content durable. {@code done} is called at once if it is already. */
+    /** Persists the current inventory. Calls {@code done} immediately if the file is already up to date. */
     void update(DiskDone done) {
         lastFlushed = log.segments.get(lastFlushedNumber());
         changed = false;
@@ -136,7 +138,8 @@ final class InventoryFile {
             boolean isSealed = number < last || closing && log.offsets.flushedEnd() == log.offsets.end();
             int replacedAt = replaced.indexOf(segment);
             SegmentSummary summary = isSealed && replacedAt < 0 ? segment.summary() : null;
-            // The log start offset stands for the first segment.
+            // The first segment needs no entry unless it has a summary, because the log start offset implies that it
+            // exists.
             if (replacedAt <= 0 && (number > 0 || summary != null)) {
                 listed.add(new Inventory.Listed(segment.baseOffset(), summary));
             }
@@ -151,7 +154,7 @@ final class InventoryFile {
         return log.inventory.encode();
     }
 
-    /** Reads the file, and returns whether it has what was written last. If not, the next update writes it again. */
+    /** Returns whether the file on disk matches the last inventory written. If not, the next update rewrites it. */
     boolean verify() {
         Inventory found = Inventory.read(log.context.disk(), log.directory);
         if (writes > 0 || log.inventory == null
@@ -163,7 +166,7 @@ final class InventoryFile {
         return false;
     }
 
-    /** Ends all writes without a callback, because the log is closed or its directory is renamed. */
+    /** Cancels all writes without running their callbacks, when the log is closed or its directory is renamed. */
     void abandon() {
         if (file != null) {
             file.abandon();

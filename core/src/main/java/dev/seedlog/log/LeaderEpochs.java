@@ -15,12 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader epochs of a log's records with their start offsets (KIP-101). Both epochs and offsets ascend. Replicas
- * compare them to find the offset where their logs diverge.
+ * The leader epoch cache, which maps each leader epoch in a log to its start offset (KIP-101). Entries are in ascending
+ * order of both epoch and offset. Replicas compare epochs to find the offset where their logs diverge.
  *
- * <p>Offsets alone cannot show that: after a failover, two logs may have different records at the same offset. But an
- * epoch has one leader, which writes each offset once. So two logs with the same epoch at an offset are equal up to
- * there.
+ * <p>Offsets alone cannot reveal divergence: after a failover, two logs may contain different records at the same
+ * offset. However, each epoch has a single leader, which writes each offset only once. If two logs have the same epoch
+ * at an offset, they are therefore identical up to that offset.
  *
  * <pre>
  * offset     0  1  2  3  4  5  6     entries
@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
  * follower   1  1  1  2  2           1 from 0, 2 from 3
  * </pre>
  *
- * <p>The follower fetches at 5, with the last epoch 2. The leader never had that epoch, so {@link #endOf} returns the
- * one before it: epoch 1 ends at 4 (KIP-279). In the follower's log it ends at 3. The follower truncates to the lower
- * of the two ends, and fetches again at 3.
+ * <p>In this example, the follower fetches from offset 5 with last fetched epoch 2. The leader has no epoch 2, so
+ * {@link #endOf} returns the preceding epoch: epoch 1, which ends at offset 4 (KIP-279). In the follower's log, epoch 1
+ * ends at offset 3. The follower truncates to the lower of the two end offsets and resumes fetching from offset 3.
  *
- * <p>The epochs are stored in a checkpoint file. Each batch has its epoch too, so recovery can rebuild them.
+ * <p>The cache is stored in a checkpoint file. Every batch also carries its epoch, so recovery can rebuild the cache.
  */
 public final class LeaderEpochs {
 
@@ -40,7 +40,7 @@ public final class LeaderEpochs {
 
     private final List<EpochEntry> entries = new ArrayList<>(2);
 
-    /** Epochs with these entries, which ascend. */
+    /** Creates a cache from entries in ascending order. */
     public static LeaderEpochs of(List<EpochEntry> ascending) {
         LeaderEpochs epochs = new LeaderEpochs();
         epochs.entries.addAll(ascending);
@@ -48,10 +48,10 @@ public final class LeaderEpochs {
     }
 
     /**
-     * Reads the file of a partition's directory.
+     * Loads the leader epoch checkpoint from a partition directory.
      *
-     * @param from the epoch of the record at this offset must be known
-     * @param checksum accepts the {@link #checksum} of the epochs, if they are to be believed
+     * @param from the lowest offset that the checkpoint must cover
+     * @param checksum given the {@link #checksum} of the loaded epochs, returns whether they can be trusted
      * @return false if the epochs must be rebuilt from the batches
      */
     public boolean load(LogContext context, String directory, long from, LongPredicate checksum) {
@@ -60,7 +60,7 @@ public final class LeaderEpochs {
             byte[] bytes = SmallFiles.read(context.disk(), path);
             List<EpochEntry> found = bytes == null || bytes.length == 0 ? null : decode(path, bytes);
             if (found != null && !checksum.test(checksum(found))) {
-                // A crash between the updates of the two files suffices.
+                // A mismatch need not be corruption: a crash between the updates of the two files also causes it.
                 LOGGER.info("{} does not match {}; rebuilding the leader epochs from the batches", path,
                         LogFileNames.SEGMENTS);
                 context.probes().hit("log.epochs.corrupt");
@@ -77,13 +77,13 @@ public final class LeaderEpochs {
         return false;
     }
 
-    /** Replaces the file of a partition's directory durably. */
+    /** Durably replaces the leader epoch checkpoint in a partition directory. */
     public void store(LogContext context, String directory, DiskDone done) {
         FileReplacement.start(context.flushQueue(), directory, LogFileNames.LEADER_EPOCHS,
                 encode(entries), done);
     }
 
-    /** The entries in a checkpoint. */
+    /** Parses a leader epoch checkpoint. */
     static List<EpochEntry> decode(String path, byte[] bytes) {
         List<EpochEntry> decoded = new ArrayList<>();
         EpochEntry last = new EpochEntry(-1, -1);
@@ -100,7 +100,7 @@ public final class LeaderEpochs {
         return decoded;
     }
 
-    /** The checkpoint's bytes. */
+    /** Serializes entries in the checkpoint format. */
     static byte[] encode(List<EpochEntry> entries) {
         return CheckpointText.encode(lines(entries));
     }
@@ -151,8 +151,8 @@ public final class LeaderEpochs {
     }
 
     /**
-     * Corrects the epochs by a batch that a recovery has found; it finds them in order. An epoch may begin before its
-     * first batch, because compaction has removed others.
+     * Reconciles the cache with a batch read during recovery. Batches must be passed in offset order. An epoch may
+     * start before its first remaining batch, because compaction may have removed earlier batches.
      */
     public void found(int epoch, long firstOffset, long lastOffset) {
         if (epoch < 0) {
@@ -173,7 +173,7 @@ public final class LeaderEpochs {
         }
     }
 
-    /** Whether an epoch that begins before the end of a batch cannot be that of the batch or an earlier one. */
+    /** Whether a cache entry that starts before the end of a batch conflicts with the batch's epoch and base offset. */
     private static boolean contradicts(EpochEntry entry, int epoch, long firstOffset) {
         return entry.epoch() > epoch || entry.startOffset() > firstOffset
                 || entry.epoch() < epoch && entry.startOffset() == firstOffset;
@@ -189,7 +189,7 @@ public final class LeaderEpochs {
         return entries.isEmpty() ? null : entries.get(0);
     }
 
-    /** Whether there are epochs, and the first one begins at {@code offset} or later. */
+    /** Whether the cache is non-empty and its earliest epoch starts at or after {@code offset}. */
     public boolean beginFrom(long offset) {
         return !entries.isEmpty() && entries.get(0).startOffset() >= offset;
     }
@@ -206,7 +206,7 @@ public final class LeaderEpochs {
         return next == entries.size() ? Long.MAX_VALUE : entries.get(next).startOffset();
     }
 
-    /** The number of the first entry that begins after an offset. */
+    /** The index of the first entry that starts after an offset. */
     private int firstAfter(long offset) {
         int low = 0;
         int high = entries.size();
@@ -249,7 +249,7 @@ public final class LeaderEpochs {
         }
     }
 
-    /** Removes the epochs that end before {@code startOffset}. The epoch of this offset then begins there. */
+    /** Removes the epochs that end before {@code startOffset}. The epoch containing that offset now starts there. */
     public void truncateFromStart(long startOffset) {
         EpochEntry removed = null;
         while (!entries.isEmpty() && entries.get(0).startOffset() <= startOffset) {
@@ -260,14 +260,14 @@ public final class LeaderEpochs {
         }
     }
 
-    /** The epochs of the records from one offset to before another one. The first of them begins at that offset. */
+    /** The epochs that cover {@code [fromOffset, toOffset)}, with the first entry clamped to {@code fromOffset}. */
     public List<EpochEntry> between(long fromOffset, long toOffset) {
         LeaderEpochs part = of(entries.subList(Math.max(0, firstAfter(fromOffset) - 1), firstAfter(toOffset - 1)));
         part.truncateFromStart(fromOffset);
         return part.entries();
     }
 
-    /** Adds the epochs of records that follow the known ones. */
+    /** Appends epoch entries for records that follow the records already covered by the cache. */
     public void append(List<EpochEntry> ascending) {
         ascending.forEach(entry -> assign(entry.epoch(), entry.startOffset()));
     }

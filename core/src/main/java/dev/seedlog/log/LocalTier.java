@@ -19,16 +19,17 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local segments of a tiered log, as uploads and retention see them. Methods that touch the disk throw {@link
- * LogDirectoryOffline} if the directory is, or goes, offline, and {@link CorruptFileException} at damage.
+ * Provides the operations on local segments that tiered storage needs for uploads and local retention. Methods that
+ * access the disk throw {@link LogDirectoryOffline} if the log directory is offline or fails, and
+ * {@link CorruptFileException} if they encounter corruption.
  */
 public final class LocalTier {
     private final PartitionLog log;
 
     /**
-     * The part of a segment from an offset on.
+     * A segment, or the remainder of a segment after a given offset.
      *
-     * @param timestampMs the time from which its age counts
+     * @param timestampMs the timestamp from which the segment's age is measured
      */
     public record Part(long endOffset, long sizeBytes, long timestampMs) {
     }
@@ -50,7 +51,8 @@ public final class LocalTier {
                 && segments.get(number + 1).baseOffset() <= maxEndOffset; number++) {
             Segment segment = segments.get(number);
             Segment next = segments.get(number + 1);
-            // Damage may hide the newest timestamp, so such a segment expires with the next one.
+            // Corruption may hide a segment's largest timestamp, so a corrupt segment expires no earlier than its
+            // successor.
             long timestampMs = segment.damage().ranges().isEmpty() ? segment.retentionTimestampMs()
                     : Math.max(segment.retentionTimestampMs(), next.retentionTimestampMs());
             parts.add(new Part(next.baseOffset(), bytesFrom(segment, fromOffset), timestampMs));
@@ -59,9 +61,9 @@ public final class LocalTier {
     }
 
     /**
-     * The settled segments from an offset on that are due for upload. A segment is due once it has reached {@code
-     * log.remote.copy.lag.ms} or {@code log.remote.copy.lag.bytes}, or the topic's own lags (KIP-1241). While the
-     * directory is short of room, all are due.
+     * Returns the segments between {@code fromOffset} and {@link #settledOffset} that are due for upload. A segment is
+     * due once it reaches {@code log.remote.copy.lag.ms} or {@code log.remote.copy.lag.bytes}, or the topic-level
+     * overrides (KIP-1241). These lag settings are ignored while the log directory is low on disk space.
      */
     public List<Part> dueSegments(long fromOffset) {
         List<Part> closed = closedSegments(fromOffset, settledOffset());
@@ -84,7 +86,7 @@ public final class LocalTier {
         return closed.subList(0, count);
     }
 
-    /** The limit for uploads: the last stable offset, once that is certain and the last compaction has ended. */
+    /** The upper bound for uploads: the last stable offset, once it is final and no compaction is in progress. */
     private long settledOffset() {
         return log.state().compaction == null ? log.state().settledOffset() : log.logStartOffset();
     }
@@ -101,12 +103,13 @@ public final class LocalTier {
             return segment.sizeBytes()
                     - (offset <= segment.baseOffset() ? 0 : log.state().search(() -> segment.positionOf(offset)));
         } catch (CorruptFileException e) {
-            // Too low a size keeps more records. The scrubber examines the segment.
+            // Underestimating the size is safe, because retention then keeps more. The scrubber will verify the
+            // segment.
             return 0;
         }
     }
 
-    /** Whether the log has the record before this offset. A compaction may have removed it. */
+    /** Whether a batch covers {@code offset - 1}. Compaction may have removed that batch. */
     public boolean endsWithBatch(long offset) {
         if (offset > log.gapsBelow()) {
             return true;
@@ -119,17 +122,18 @@ public final class LocalTier {
     }
 
     /**
-     * The end of the oldest segments that are beyond {@code log.local.retention.ms} or {@code
-     * log.local.retention.bytes}, or the topic's own limits; 0 if there is none. The active segment does not count.
+     * Returns the offset below which segments exceed {@code log.local.retention.ms} or
+     * {@code log.local.retention.bytes} (or the topic-level overrides), or 0 if no segment does. The active segment is
+     * excluded.
      */
     public long expiredEnd() {
         SegmentList segments = log.state().segments;
-        // While the directory is short of room, all segments count as expired.
+        // While the log directory is low on disk space, all segments count as expired.
         int count = Math.min(log.space().isShort() ? segments.size() : countExpired(), segments.size() - 1);
         return count == 0 ? 0 : segments.get(count).baseOffset();
     }
 
-    /** Rolls the active segment if it has expired or the directory is short of room, so that it can be uploaded. */
+    /** Rolls the active segment so that it can be uploaded, if it has expired or disk space is low. */
     public void rollIfExpired() {
         if (countExpired() == log.state().segments.size() || log.space().isShort() && log.config().tiering().copies()) {
             roll();
@@ -158,7 +162,10 @@ public final class LocalTier {
         return count;
     }
 
-    /** The end of the last segment below a limit that has damage, or gaps that were given up; 0 if there is none. */
+    /**
+     * Returns the end offset of the last segment below {@code maxEndOffset} that is corrupt or may have gaps from
+     * discarded records, or 0 if there is no such segment.
+     */
     public long damagedEnd(long maxEndOffset) {
         SegmentList segments = log.state().segments;
         for (int number = segments.floor(maxEndOffset) - 1; number >= 0; number--) {
@@ -187,24 +194,25 @@ public final class LocalTier {
         }
     }
 
-    /** The base offset of the segment that has this offset, or of the first one. */
+    /** The base offset of the segment that contains this offset, or of the first segment if the offset precedes it. */
     public long segmentBaseOf(long offset) {
         SegmentList segments = log.state().segments;
         return segments.get(Math.max(0, segments.floor(offset))).baseOffset();
     }
 
     /**
-     * Finds batches for an upload, with the checks that precede their replication. The caller passes the region to
-     * {@link #copyVerified}.
+     * Locates batches to upload, with the same validation as a follower fetch. The caller passes the resulting region
+     * to {@link #copyVerified}.
      */
     public LogRead read(long offset, int maxBytes, long endOffset) {
         return log.state().search(() -> log.reader().readWarm(offset, maxBytes, true, endOffset, Purpose.FOLLOWER));
     }
 
     /**
-     * Copies the batches of a {@link #read} at an offset, and verifies their checksums, offsets and epochs in the copy.
+     * Copies the batches returned by {@link #read} into a buffer, then verifies the CRCs, offsets and leader epochs of
+     * the copied batches.
      *
-     * @param onBatch gets each batch in the target; an incomplete last one is left out
+     * @param onBatch called for each batch in the target buffer, excluding a trailing partial batch
      */
     public void copyVerified(FileRegion region, long offset, MutableDirectBuffer target, int targetOffset,
             Consumer<RecordBatch> onBatch) {
@@ -228,12 +236,12 @@ public final class LocalTier {
         });
     }
 
-    /** Whether the snapshot of the producers at this offset may still be on its way to the disk. */
+    /** Whether the producer snapshot at this offset may not be durable yet. */
     public boolean isSnapshotPending(long offset) {
         return log.flushes().isSnapshotPending(offset);
     }
 
-    /** The snapshot of the producers at the base offset of a segment; null if there is no valid one. */
+    /** Returns the producer snapshot at a segment's base offset, or null if the snapshot is missing or invalid. */
     public @Nullable ProducerSnapshot producersAt(long offset) {
         LogState state = log.state();
         byte[] bytes = state.search(() -> state.snapshots.contains(offset)

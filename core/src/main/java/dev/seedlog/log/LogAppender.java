@@ -15,8 +15,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Appends batches to a log. A turn queues them; {@link #write} writes the queue in one operation at the turn's end.
- * Log end, producer state and indexes change only after that write.
+ * Appends batches to a log. Batches are queued during an event loop iteration, and {@link #write} writes the entire
+ * queue in one operation at the end of the iteration. The log end offset, producer state and indexes are updated only
+ * after that write succeeds.
  */
 final class LogAppender {
 
@@ -133,8 +134,8 @@ final class LogAppender {
     }
 
     /**
-     * Rolls the active segment if the batches do not fit in it. Queued batches are written to the old one first. While
-     * the node cannot afford another segment, the active one grows beyond the limits of its topic.
+     * Rolls the active segment if the new batches do not fit, first writing any queued batches to the old segment. If
+     * the node does not have the resources for another segment, the active segment grows beyond the topic's limits.
      */
     private void rollIfNeeded(int lengthBytes, long timestampMs, long baseOffset, long lastOffset) {
         try {
@@ -235,7 +236,7 @@ final class LogAppender {
         mutableBatch.release();
     }
 
-    /** A leader begins an epoch at the log's end: no batch of an older epoch may follow. */
+    /** Called when the leader starts an epoch at the log end offset. Batches from older epochs may not follow. */
     void beginEpoch(int leaderEpoch) {
         queuedEpoch = Math.max(queuedEpoch, leaderEpoch);
     }

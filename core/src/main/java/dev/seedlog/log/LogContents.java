@@ -5,14 +5,14 @@ import dev.seedlog.log.producer.SnapshotFiles;
 import dev.seedlog.log.segment.SegmentList;
 
 /**
- * The parts of a log that mirror its files. Recovery fills them, and the log then owns them.
+ * The in-memory structures that represent a log's files. Recovery populates them and hands them over to the log.
  *
- * @param snapshots the files of the producer snapshots
+ * @param snapshots the producer snapshot files
  */
 public record LogContents(SegmentList segments, LeaderEpochs epochs, ProducerStates producers, SnapshotFiles snapshots,
         DamagedRanges damage) {
 
-    /** Contents without a segment. Their owner must have the damage {@linkplain DamagedRanges#track track} it. */
+    /** Creates contents with no segments. The owning log must register itself with {@link DamagedRanges#track}. */
     public static LogContents empty(LogLocation location) {
         SegmentList segments = new SegmentList();
         return new LogContents(segments, new LeaderEpochs(), new ProducerStates(),

@@ -17,12 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The copy of a log in another log directory ("future log", KIP-113). It grows while the log is served. When it has all
- * records, the log continues on the copy's files.
+ * Moves a log to another log directory by building a copy there (a "future log", KIP-113). The source log stays online
+ * while the copy catches up. Once the copy contains all records, the log switches to the copy's files.
  *
- * <p>The copy starts at the log's first segment, with the producer snapshot from there. So producers, open transactions
- * and the transaction index are rebuilt as recovery would rebuild them. The log must not be compacted meanwhile: a
- * tombstone could vanish before it is copied, and an older value of its key would be back.
+ * <p>Copying starts at the first source segment, using the producer snapshot at that offset. Producer state, open
+ * transactions and transaction indexes are thus rebuilt in the same way as during recovery. The source log must not be
+ * compacted during the move: a tombstone could be removed before it is copied, which would resurrect an older value for
+ * its key.
  */
 public final class LogCopy {
 
@@ -31,15 +32,17 @@ public final class LogCopy {
 
     private final PartitionLog log;
     private final PartitionLog copy;
-    /** The state of the copy, whose files replace the log's at the end. */
+    /** The state of the copy, whose files replace the source files when the move completes. */
     private final LogState target;
     private final BatchChunks chunks = new BatchChunks();
+    /** The source log's truncation count when the two logs were last checked for divergence. */
     private long truncations = NOTHING;
+    /** The log start offset last checkpointed in the target directory. */
     private long durableStart = NOTHING;
     private boolean checkpointing;
     private boolean producersLoaded;
 
-    /** Continues a copy. It may be empty, or have records that the log has lost since. */
+    /** Starts or resumes copying. The copy may be empty, or may contain records that the source no longer has. */
     public LogCopy(PartitionLog log, PartitionLog copy) {
         this.log = log;
         this.copy = copy;
@@ -110,8 +113,9 @@ public final class LogCopy {
     }
 
     /**
-     * Checks that the batch after a gap directly follows the last copied one. No checksum covers a base offset, and the
-     * search skips a batch whose offset damage has lowered.
+     * Verifies that an offset gap is real, by checking that the next batch physically follows the last copied batch.
+     * The CRC does not cover the base offset, and an offset lookup skips a batch whose base offset was corrupted to a
+     * lower value.
      */
     private void checkNothingSkipped(long next, int number, int position) {
         LogState from = log.state();
@@ -213,7 +217,8 @@ public final class LogCopy {
             throw new CorruptFileException(log.directory(), "at offset " + copy.logEndOffset() + ": "
                     + cursor.problem());
         }
-        // No checksum covers a base offset. With a damaged one, the next search would skip batches that are not copied.
+        // The CRC does not cover the base offset. A corrupt base offset would make the next lookup skip uncopied
+        // batches.
         if (endOffset > baseOffsetAt(segment, position + lengthBytes)) {
             throw new CorruptFileException(log.directory(), "the batches around offset " + endOffset + " overlap");
         }
@@ -243,7 +248,7 @@ public final class LogCopy {
         return log.state().compaction != null;
     }
 
-    /** Flushes the target log directory, so that the names in it are durable. */
+    /** Flushes the target log directory to make its directory entries durable. */
     public void flushNames(DiskDone done) {
         String directory = target.context.health().directory();
         try {
@@ -254,9 +259,10 @@ public final class LogCopy {
     }
 
     /**
-     * Replaces the log's files by the copy's, if the copy is complete and flushed as far as the log. Otherwise the log
-     * is not flushed further, so that the copy can catch up, until {@link #release} or until this method succeeds. To
-     * be called at the end of a turn, after its writes.
+     * Switches the log to the copy's files, provided that the copy is complete and flushed at least as far as the
+     * source. Otherwise, source flushes stay paused so that the copy can catch up, until {@link #release} is called or
+     * a later call succeeds. Must be called at the end of an event loop iteration, after queued batches have been
+     * written.
      *
      * @return whether the files were replaced
      */
@@ -291,7 +297,8 @@ public final class LogCopy {
     }
 
     /**
-     * Advances the copy's start to the log's, and makes it durable. Otherwise a crash could bring back deleted records.
+     * Advances the copy's log start offset to match the source, and returns whether that offset has been checkpointed
+     * yet. Without the checkpoint, a crash could resurrect deleted records.
      */
     private boolean hasDurableStart() {
         long start = log.logStartOffset();

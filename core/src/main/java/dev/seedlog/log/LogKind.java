@@ -4,13 +4,13 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
 
-/** The purpose of a log. It decides what happens if the log lacks records. */
+/** The role of a log, which determines how corrupt or missing records are handled. */
 public enum LogKind {
-    /** A replica of a topic's partition. It loads with {@link DamagedRanges}, and fetches them from its leader. */
+    /** A partition replica. It loads despite {@link DamagedRanges}, and re-fetches those ranges from the leader. */
     REPLICA,
-    /** The copy of a replica for another log directory (KIP-113). A damaged copy is made again. */
+    /** A future log that is being built in another log directory (KIP-113). If corrupt, it is copied again. */
     COPY,
-    /** The metadata log. It is never compacted, and a damaged one is fetched again as a whole. */
+    /** The cluster metadata log. It is never compacted. If corrupt, it is re-fetched in full. */
     METADATA;
 
     /** The kind of the log in this directory. */
@@ -19,8 +19,8 @@ public enum LogKind {
     }
 
     /**
-     * Whether the log outlives a loss of records. Then it serves the others, reports the loss, and sets aside what a
-     * truncation removes.
+     * Whether the log stays online after losing records. Such a log serves the remaining records, reports the loss, and
+     * quarantines truncated records that may have been committed.
      */
     public boolean isRepairable() {
         return this == REPLICA;

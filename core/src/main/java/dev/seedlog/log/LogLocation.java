@@ -11,11 +11,11 @@ import dev.seedlog.log.segment.LogContext;
 import dev.seedlog.log.segment.Segment;
 
 /**
- * The location of a log.
+ * Identifies where a log is stored, and creates or opens the log at that location.
  *
- * @param context the context that the logs of its shard and log directory share
+ * @param context the resources shared by all logs on the same shard and log directory
  * @param partition the partition
- * @param directory the partition's own directory
+ * @param directory the path of the partition directory
  */
 public record LogLocation(LogContext context, TopicPartition partition, String directory) {
 
@@ -35,7 +35,7 @@ public record LogLocation(LogContext context, TopicPartition partition, String d
         return in(context, partition, LogFileNames.futureDirectory(partition, unique));
     }
 
-    /** The kind of the log here. */
+    /** The kind of log stored at this location. */
     public LogKind kind() {
         return LogKind.of(partition, directory);
     }
@@ -65,7 +65,7 @@ public record LogLocation(LogContext context, TopicPartition partition, String d
         }
     }
 
-    /** Makes the log that recovery has found here. It owns the contents of {@code recovered} from now on. */
+    /** Opens the log from a recovery result. The log takes ownership of the contents of {@code recovered}. */
     public PartitionLog open(RecoveredState recovered, LogConfig config, TurnWrites writes,
             PartitionLog.Listener listener) {
         PartitionLog log = new PartitionLog(new LogState(this, recovered, config), writes, listener);

@@ -8,12 +8,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a read.
+ * The result of reading from a log.
  *
  * @param outOfRange whether the offset is below the log start or above the log end (OFFSET_OUT_OF_RANGE)
- * @param cold whether the bytes are not in memory; the read succeeds after {@link PartitionLog.Listener#onPrefetched}
- * @param region the batches, from the one with the requested offset on. The first one is complete; the last
- *     one of several may be truncated. The caller must release the reference
+ * @param cold whether the data must first be prefetched from disk; retry after
+ *     {@link PartitionLog.Listener#onPrefetched}
+ * @param region the batches, starting with the batch that contains the requested offset. The first batch is always
+ *     complete, but the region may end with a partial batch. The caller must release the reference
  * @param mayGrow whether later appends could add to the result; if not, a fetch need not wait for more
  */
 public record LogRead(boolean outOfRange, boolean cold, @Nullable FileRegion region, boolean mayGrow) {
@@ -35,10 +36,10 @@ public record LogRead(boolean outOfRange, boolean cold, @Nullable FileRegion reg
     }
 
     /**
-     * Releases the region, and returns this result with its batches in the heap. A fetch does not wait with it, because
-     * only a response is charged for its memory.
+     * Copies the batches to the heap and releases the file region. A fetch does not wait for more data while holding
+     * the copy, because the memory is accounted for only once it is part of a response.
      *
-     * @throws DiskException if the region cannot be read; the log's next read then suspects the segment
+     * @throws DiskException if the region cannot be read; the next read then reports the segment to the scrubber
      */
     public LogRead copied() {
         if (region == null) {

@@ -13,15 +13,16 @@ import org.jspecify.annotations.Nullable;
 /** Finds batches in a log by offset and by timestamp. */
 final class LogReader {
 
-    /** The reader of batches. Each read fails at a gap that has no reason. */
+    /** Identifies who a read is for. All reads fail at an unexpected offset gap. */
     enum Purpose {
-        /** The node itself. */
+        /** An internal read by this node. */
         PLAIN,
-        /** A consumer, which gets no leading empty batches. */
+        /** A consumer fetch, which skips leading empty batches. */
         CONSUMER,
         /**
-         * A follower, which keeps what it gets. It gets the batches of one leader epoch, and the first one is checked
-         * against the log. So the follower can check each other offset and epoch against the batch before it.
+         * A follower fetch, which needs extra validation because the follower persists the data. The result is limited
+         * to a single leader epoch, and the first batch is validated against the log. The follower can then validate
+         * the offset and epoch of each remaining batch against the preceding batch.
          */
         FOLLOWER
     }
@@ -38,7 +39,7 @@ final class LogReader {
         return read(offset, maxBytes, minOneBatch, upperBound, Integer.MAX_VALUE, Purpose.PLAIN);
     }
 
-    /** Like {@link #read}, but only from the page cache: not even the search for the batch reads the disk. */
+    /** Like {@link #read}, but both the offset lookup and the read use only data expected to be in the page cache. */
     LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound, Purpose purpose) {
         if (offset < log.offsets.start() || offset >= Math.min(upperBound, log.offsets.end())) {
             return read(offset, maxBytes, minOneBatch, upperBound);
@@ -48,7 +49,7 @@ final class LogReader {
         return warmEnd < 0 ? LogRead.COLD : read(offset, maxBytes, minOneBatch, upperBound, warmEnd, purpose);
     }
 
-    /** Whether a segment can be read at this position without the disk; if not, the bytes are prefetched. */
+    /** Whether the data at this position is expected to be in the page cache. If not, starts a prefetch. */
     boolean isWarm(int segmentNumber, int position) {
         return coldReads.warmUpTo(segmentNumber, position) >= 0;
     }
@@ -97,7 +98,7 @@ final class LogReader {
         return LogRead.found(log.segments.get(number).region(position, length), number == log.segments.size() - 1);
     }
 
-    /** Whether the segments with these numbers may be sent to a follower. If not, their verification starts. */
+    /** Whether the segments in this index range may be sent to a follower. If not, requests their verification. */
     private boolean areOffsetsVerified(int firstNumber, int lastNumber) {
         boolean all = true;
         for (Segment segment : log.segments.all().subList(firstNumber, lastNumber + 1)) {
@@ -125,16 +126,16 @@ final class LogReader {
         }
     }
 
-    /** Fails if a search for an offset has met damage below {@code bound}. It ended in this segment. */
+    /** Throws if a lookup that ended in segment {@code number} passed over a corrupt range below {@code bound}. */
     private void checkNothingSkipped(long offset, int number, long bound) {
         log.damage.checkReadable(offset, number == log.segments.size() ? bound
                 : Math.min(bound, log.context.scan().batch().nextOffset()));
     }
 
     /**
-     * Moves the scan to the first batch from an offset on, and returns the number of its segment.
+     * Positions the scan at the first batch that contains or follows an offset, and returns the segment's list index.
      *
-     * @throws CorruptFileException if the log lacks the offset without a reason
+     * @throws CorruptFileException if the offset falls in an unexpected gap
      */
     private int locate(long offset) {
         int first = log.segments.floor(offset);
@@ -155,7 +156,9 @@ final class LogReader {
         return number;
     }
 
-    /** Suspects a segment after a wrong index entry, or when a client retries after a failed transfer. */
+    /**
+     * Reports a segment to the scrubber if an earlier read found a bad index entry or a transfer to a client failed.
+     */
     private void checkEarlierReads(Segment segment) {
         if (segment.takeWrongEntry() || segment.file().takeRegionFailure()) {
             log.damage.suspect(segment);
@@ -192,7 +195,7 @@ final class LogReader {
             if (endOffset > fromOffset && segment.maxTimestampMs() >= timestampMs) {
                 boolean found = segment.locateTimestamp(timestampMs, fromOffset);
                 checkEarlierReads(segment);
-                // A damaged batch in this segment or just before it may be the first one with the timestamp.
+                // The first matching batch could be a corrupt batch in this segment or just before it.
                 checkNothingSkipped(Math.max(fromOffset, segment.baseOffset() - 1),
                         found ? number : log.segments.size(), endOffset);
                 if (found) {
@@ -238,7 +241,7 @@ final class LogReader {
                 segment.region((int) scan.position(), (int) (scan.nextPosition() - scan.position())));
     }
 
-    /** The aborted transactions in the range of a consumer's read. The log may have many more after it. */
+    /** Returns only the aborted transactions that overlap a consumer's read; the rest of the log may have many more. */
     List<AbortedTransaction> abortedTransactions(long fromOffset, int sizeBytes, long upperBound) {
         int number = Math.max(0, log.segments.floor(fromOffset));
         while (number < log.segments.size() && log.segments.get(number).indexes().transactions().entries() == 0) {

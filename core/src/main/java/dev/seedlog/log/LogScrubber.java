@@ -16,22 +16,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds damage in the logs of a shard before a reader needs the records.
+ * Verifies a shard's logs in the background, to detect corruption before the records are needed.
  *
- * <p>Nothing else reads a follower's old segments, and fetches of consumers send files without looking at them. Damage
- * would stay unknown until the other replicas are gone, or damaged too. So a pass verifies all logs at a limited rate,
- * in slices between the shard's other work. The next pass starts after a pause.
+ * <p>Nothing else reads a follower's old segments, and consumer fetches use zero-copy transfers that never inspect the
+ * data. Corruption could therefore go unnoticed until the other replicas are lost or corrupt too. Each scrubber pass
+ * verifies all logs at a limited rate, in small steps interleaved with the shard's other work. The scrubber pauses
+ * between passes.
  *
- * <p>With the defaults of 4 MiB/s and one hour, a node with 1 TiB verifies each byte about every three days.
- * {@linkplain DamagedRanges#suspect Suspected} bytes do not wait for that: they are verified at once.
+ * <p>With the default rate of 4 MiB/s and pause of one hour, a node that stores 1 TiB verifies each byte about every
+ * three days. Data that a failed read has reported as {@linkplain DamagedRanges#suspect suspect} is verified
+ * immediately.
  *
- * <p>The scrubber only reports. {@link DamagedRanges} remembers its findings, and {@code ReplicaRepairs} acts on them.
+ * <p>The scrubber does not repair corrupt records. It adds them to {@link DamagedRanges}, and {@code ReplicaRepairs}
+ * performs the repair.
  */
 public final class LogScrubber {
 
-    /** The rate for suspected bytes. It is limited too, because a client can cause a suspicion again and again. */
+    /**
+     * The rate limit for verifying suspect data. A limit is needed because a client can keep triggering verification.
+     */
     private static final double SUSPECTED_BYTES_PER_SECOND = 256 * 1_024 * 1_024;
-    /** A smaller slice counts as this much, because it needs a disk access all the same. */
+    /** The minimum size charged against the rate limit per step, because even a small read costs a disk access. */
     private static final int MIN_SLICE_BYTES = 16 * 1_024;
     private static final double NANOS_PER_SECOND = 1_000_000_000;
 
@@ -49,7 +54,7 @@ public final class LogScrubber {
      * Creates a scrubber that is not started yet.
      *
      * @param logs returns a new list of all logs of the shard
-     * @param bytesPerSecond the shard's share of {@code seedlog.scrub.bytes.per.second}; 0 for no passes
+     * @param bytesPerSecond this shard's portion of {@code seedlog.scrub.bytes.per.second}; 0 disables periodic passes
      * @param pauseMs {@code seedlog.scrub.pause.ms}
      */
     public LogScrubber(ShardEnv env, Supplier<List<PartitionLog>> logs, double bytesPerSecond, long pauseMs) {
@@ -68,14 +73,14 @@ public final class LogScrubber {
         }
     }
 
-    /** Stops for good. */
+    /** Stops the scrubber permanently. */
     public void stop() {
         stopped = true;
         passes.timer.stop();
         suspicions.timer.stop();
     }
 
-    /** Verifies the suspected bytes of a log. */
+    /** Schedules verification of the data that has been reported as suspect in a log. */
     public void verifySuspected(PartitionLog log) {
         suspected.add(log);
         suspicions.wake();
@@ -92,7 +97,7 @@ public final class LogScrubber {
                 passes.timer.startIn(pauseNanos);
                 return null;
             }
-            // A node that restarts before a pass ends must not leave out the same logs each time.
+            // Start at a random log, so that a node that keeps restarting mid-pass does not always miss the same logs.
             List<PartitionLog> all = logs.get();
             Collections.rotate(all, random.nextInt(all.size() + 1));
             leftInPass.addAll(all);
@@ -111,7 +116,7 @@ public final class LogScrubber {
             suspected.remove(log);
             DamagedRanges.Suspicion suspicion = log.damage().takeSuspicion();
             if (suspicion != null) {
-                // Its other suspicions wait behind those of other logs.
+                // Move the log to the back of the queue, so that logs are served round-robin.
                 suspected.add(log);
                 // The verification starts at an index entry before the offset.
                 return new ScrubJob(log.storage(), suspicion.offset(),

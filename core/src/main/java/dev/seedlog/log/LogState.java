@@ -15,16 +15,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one log: its segments, epochs, producers and offsets. Only the classes of this package see it. Recovery
- * supplies its first values as a {@link RecoveredState}, and compaction changes it through {@link CompactableLog}.
+ * The mutable state of a log: segments, leader epochs, producer state and offsets. It is shared by the classes in this
+ * package and hidden from all others. Recovery supplies the initial values as a {@link RecoveredState}, and compaction
+ * modifies the state through {@link CompactableLog}.
  */
 final class LogState implements LogView {
 
     final LogContext context;
     final TopicPartition partition;
-    /** The path of the partition's directory; it changes only when the log replaces another one. */
+    /** The path of the partition directory. It changes only when a future log replaces the current log. */
     String directory;
-    /** A copy becomes a replica when it gets that directory. */
+    /** Changes from COPY to REPLICA when a future log replaces the current log. */
     LogKind kind;
     final OrderedOffsets offsets;
     final SegmentList segments;
@@ -32,24 +33,24 @@ final class LogState implements LogView {
     ProducerStates producers;
     final SnapshotFiles snapshots;
     final DamagedRanges damage;
-    /** The inventory in its file, or in its write that began last; null if it is not known. */
+    /** The inventory on disk, or the inventory being written if a write is in progress; null if unknown. */
     @Nullable Inventory inventory = Inventory.EMPTY;
-    /** The checksum of the leader epochs in their file, or in its write that began last. */
+    /** The checksum of the leader epoch checkpoint on disk, or of the checkpoint being written. */
     long epochsChecksum = Inventory.NO_CHECKSUM;
     /** The topic's id, or {@link Uuid#ZERO} if it is not known. */
     Uuid topicId;
     LogConfig config;
-    /** The number of committed offsets that truncations have set aside since the start. */
+    /** The number of committed offsets that truncations have quarantined since startup. */
     long setAsideCommittedRecords;
-    /** Counts truncations: the result of a flush that began before one is void. */
+    /** The number of truncations so far. Used to discard the result of a flush that started before a truncation. */
     long truncations;
-    /** Counts the changes of {@link #damage} and the ends of truncations. Bytes may have been set aside before each. */
+    /** Counts changes to {@link #damage} and completed truncations. Either event may leave new quarantined files. */
     long repairEvents;
     /** The log was truncated, but its files still have the old records after the log's end. */
     boolean truncationDeferred;
-    /** The compaction that reads the log's segments now. */
+    /** The compaction in progress, or null. */
     @Nullable OngoingCompaction compaction;
-    /** The rebuild of a segment's indexes that runs now. */
+    /** The index rebuild in progress, or null. */
     @Nullable IndexRebuild indexRebuild;
     /** See {@link PartitionLog#setFullyReplicated}. */
     boolean isFullyReplicated = true;
@@ -87,7 +88,7 @@ final class LogState implements LogView {
         return new LogContents(segments, epochs, producers, snapshots, damage);
     }
 
-    /** Runs a search in the files. A disk error takes the directory offline, and corrupt bytes become suspect. */
+    /** Runs a file lookup. An I/O error takes the log directory offline, and corruption is reported to the scrubber. */
     <T> T search(Supplier<T> search) {
         context.health().check();
         try {
@@ -130,7 +131,10 @@ final class LogState implements LogView {
         return offsets.gapsBelow();
     }
 
-    /** The epochs may have been rebuilt around damage. During a truncation, the files have batches beyond them. */
+    /**
+     * Returns -1 where the leader epoch cache is unreliable. The cache may have been rebuilt while skipping corrupt
+     * batches, and during a truncation the files still contain batches that the cache no longer covers.
+     */
     @Override
     public int certainEpochOf(long offset) {
         boolean isUncertain =
@@ -148,9 +152,9 @@ final class LogState implements LogView {
     }
 
     /**
-     * Takes over the state that only the memory has, from a log with the same records. Epochs and producers are
-     * exchanged, because they cannot be rebuilt from the batches alone: an epoch may have no record, and a producer's
-     * records may be deleted.
+     * Takes over the in-memory state of another log that contains the same records. The leader epoch cache and producer
+     * state are swapped, because they cannot be rebuilt from the batches alone: an epoch may have no records, and a
+     * producer's records may have been deleted.
      */
     void continueFrom(LogState other) {
         LeaderEpochs ownEpochs = epochs;
@@ -165,7 +169,7 @@ final class LogState implements LogView {
         offsets.continueFrom(other.offsets);
     }
 
-    /** The log was truncated: abandons a compaction of removed records. */
+    /** Called after a truncation. Aborts the running compaction if it covers any of the removed records. */
     void onTruncated() {
         if (offsets.start() == offsets.end()) {
             context.probes().hit("log.restarted");
@@ -176,9 +180,9 @@ final class LogState implements LogView {
     }
 
     /**
-     * Lowers the log's offset in the cleaner checkpoint to the compacted end, if it is higher. The files must be
-     * truncated durably: with a lower offset, the next truncation could keep a part of the compacted records. The
-     * offset of a copy is that of the original log.
+     * Lowers the log's cleaner checkpoint entry to the end of the compacted range, if the entry is higher. The
+     * truncation of the files must already be durable; otherwise the lower entry could let a later truncation keep only
+     * part of the compacted records. Does nothing for a future log, which uses the source log's entry.
      *
      * @return false if nothing is written; then {@code done} is not called
      */
@@ -191,8 +195,9 @@ final class LogState implements LogView {
     }
 
     /**
-     * Whether a truncation to {@code offset} must drop the whole log. It must if it removes all records, or a part of
-     * the compacted ones: the rest may lack records whose keys have newer values after {@code offset}.
+     * Whether truncating to {@code offset} requires discarding the entire log. This is the case if the offset precedes
+     * the first segment or lies in the compacted range. Compaction may have removed records below the offset because of
+     * newer values that the truncation is about to remove.
      */
     boolean mustDropAllToTruncateTo(long offset) {
         if (offset < offsets.compactedBelow()) {
@@ -207,14 +212,18 @@ final class LogState implements LogView {
         return Math.min(offsets.highWatermark(), Math.max(firstUnstable, offsets.start()));
     }
 
-    /** The end of the records that compaction and uploads may treat as final. No truncation can take their markers. */
+    /**
+     * The offset below which compaction and tiered storage uploads may treat records as final, because no truncation
+     * can remove the corresponding transaction markers.
+     */
     long settledOffset() {
         return producers.mayMissUncommittedMarker(offsets.highWatermark()) ? offsets.start() : lastStableOffset();
     }
 
     /**
-     * The high watermark for the directory's checkpoint. Where acknowledgements imply a flush, it is at most the
-     * flushed end: a replica that catches up has committed records that a power cut may still take.
+     * The high watermark to write to the checkpoint. If acknowledgements require a flush, the value is capped at the
+     * flushed end offset, because a replica that is catching up holds committed records that it could still lose in a
+     * power failure.
      */
     long checkpointedHighWatermark() {
         return kind.flushesBeforeCommit(config) ? Math.min(offsets.highWatermark(), offsets.flushedEnd())

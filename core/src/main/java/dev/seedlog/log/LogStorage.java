@@ -7,9 +7,9 @@ import dev.seedlog.log.segment.Segment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a log in one log directory, with the parts that append to, flush, truncate, read and delete them. It
- * connects these parts, and closes them. When a log moves to another directory (KIP-113), the {@link PartitionLog} and
- * its copy exchange their storages.
+ * Creates, connects and closes the components that operate on a log's files in one log directory: appending, flushing,
+ * truncation, reading and retention. When a log moves to another log directory (KIP-113), the {@link PartitionLog} and
+ * the future log swap their {@code LogStorage} instances.
  */
 final class LogStorage {
 
@@ -44,15 +44,15 @@ final class LogStorage {
         listener.onDamageChanged(log);
     }
 
-    /** Reports all events from now on as those of this log. */
+    /** Sets the log that owns this storage and the listener that receives subsequent events. */
     void reportTo(PartitionLog newLog, PartitionLog.Listener newListener) {
         log = newLog;
         listener = newListener;
     }
 
     /**
-     * Renames the directory of a copy. Its removed segments are deleted first: a queued flush would open their former
-     * paths.
+     * Renames a future log's directory. Segments awaiting deletion are deleted first, because a queued flush would
+     * otherwise try to open them under their old paths.
      *
      * @throws LogDirectoryOffline if that fails
      */
@@ -87,14 +87,16 @@ final class LogStorage {
         }
     }
 
-    /** Something that appends have waited for is durable. A pending truncation reports its own end. */
+    /**
+     * Tells the listener that appends may resume. If a truncation is pending, it notifies the listener on completion.
+     */
     void reportAppendable() {
         if (isAppendable()) {
             listener.onAppendable(log);
         }
     }
 
-    /** Bytes that a reader waits for can be read now. */
+    /** Called when data that a reader is waiting for becomes readable. */
     void onReadable() {
         listener.onPrefetched(log);
         RemoteLog remote = log.tiers().remote();
@@ -108,7 +110,7 @@ final class LogStorage {
         try {
             retention.resume();
         } catch (LogDirectoryOffline e) {
-            // The directory's listener knows.
+            // The log directory's failure listener has already been notified.
             return;
         }
         listener.onAppendable(log);
@@ -133,7 +135,7 @@ final class LogStorage {
             throw state.context.health().fail("closing " + state.directory, e);
         }
         flushes.onSealed(state.segments.active());
-        // A snapshot would hide that the producers are still to be loaded from the object store.
+        // Writing a snapshot would hide the fact that producer state must still be loaded from the object store.
         if (!log.tiers().lacksProducers()) {
             flushes.snapshotAt(state.offsets.end());
         }

@@ -15,21 +15,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Truncates a log durably. The log end moves at once. Appends wait until the files, the directory and the lower
- * recovery point are flushed; otherwise a power cut could bring truncated records back among newer ones. Meanwhile the
- * producer state is rebuilt.
+ * Truncates a log in a crash-safe way. The in-memory log end offset changes immediately, but appends are blocked until
+ * the truncation is durable. Otherwise, a power failure could bring back truncated records and mix them with newer
+ * records. The steps are:
  *
- * <p>If the new end is below the recovery point, the recovery point is lowered on disk before the files are truncated.
- * Otherwise recovery would trust a file that a power cut left half truncated. Records that may have
- * been committed are set aside before the files are truncated ({@link TruncatedRecords}).
+ * <ol>
+ *   <li>If the new end offset is below the recovery point or high watermark, lower the checkpoints. Otherwise, recovery
+ *       would trust a file that a power failure left partially truncated.
+ *   <li>Update the {@link Inventory}, and quarantine records that may have been committed ({@link TruncatedRecords}).
+ *   <li>Truncate the files, then flush the active segment and the directory while rebuilding the producer state.
+ *   <li>Lower the cleaner checkpoint if necessary, and allow appends again.
+ * </ol>
+ *
+ * <p>A new truncation supersedes a pending truncation. Each disk callback carries the log's truncation count as a
+ * generation number, so that callbacks from the superseded truncation do not trigger any more steps.
  */
 final class LogTruncation {
 
-    /** The steps of a truncation. Another truncation leads from any state to LOWERING again. */
+    /** The phases of a truncation. A new truncation restarts at LOWERING from any state. */
     enum State {
         /** The log can be appended to. */
         NONE,
-        /** The segments are unchanged; checkpoints, the inventory or a copy are being written. Then FLUSHING. */
+        /** Writing checkpoints, the inventory or a quarantine copy; segments are unchanged. Followed by FLUSHING. */
         LOWERING,
         /** The files are truncated; flushes, producer state and cleaner checkpoint are pending. Then NONE. */
         FLUSHING
@@ -48,12 +55,15 @@ final class LogTruncation {
     private State state = State.NONE;
     /** Whether the pending truncation removes all segments. */
     private boolean full;
+    /** The number of operations that must still complete in the FLUSHING state. */
     private int waitingFor;
     @LateInit
+    /** Rebuilds the producer state up to the new log end offset. */
     private ProducerReplay replay;
     @LateInit
+    /** The action to run when {@link #stepTimer} fires. */
     private Runnable step;
-    /** The damage that the pending truncation has met. */
+    /** The corruption error that is blocking the pending truncation, or null. */
     private @Nullable CorruptFileException obstacle;
 
     /** {@code onTruncated} is called when a truncation is durable. */
@@ -170,13 +180,13 @@ final class LogTruncation {
                 () -> flushes.afterSnapshotWrites(() -> proceed(generation, null, () -> truncateOnDisk(generation))));
     }
 
-    /** The segment whose file has the log's next records, or null if that is a new file. */
+    /** The existing segment at the new log end offset, or null if the log will continue in a new file. */
     private @Nullable Segment continuedSegment() {
         boolean exists = !full || log.segments.hasBase(log.offsets.end());
         return exists ? log.segments.get(log.segments.floor(log.offsets.end())) : null;
     }
 
-    /** Runs the next step, unless the last one has failed or another truncation has begun. */
+    /** Runs the next step, unless the previous step failed or a newer truncation has started. */
     private void proceed(long generation, @Nullable DiskException failure, Runnable next) {
         if (failure != null) {
             log.context.health().fail("truncating " + log.directory, failure);
@@ -230,7 +240,10 @@ final class LogTruncation {
         log.segments.add(Segment.create(log.context, log.directory, log.offsets.end(), log.config));
     }
 
-    /** A file is damaged below the new end. Retries when the damage is known and can be skipped; appends wait. */
+    /**
+     * Schedules a retry after hitting corruption below the new end offset. The retry can succeed once the scrubber has
+     * identified the range to skip. Appends remain blocked in the meantime.
+     */
     private void tryAgain(CorruptFileException damage, Runnable again) {
         LOGGER.error("Cannot truncate log {}: {}; retrying in 1 s", log.directory, damage.getMessage());
         log.damage.suspect(damage);
@@ -296,7 +309,7 @@ final class LogTruncation {
             log.context.health().fail("truncating " + log.directory, e);
             return;
         } catch (LogDirectoryOffline e) {
-            // The directory's listener knows. The truncation stays pending, so nothing is appended any more.
+            // The failure listener has been notified. The truncation stays pending, which blocks all appends.
             return;
         }
         state = State.NONE;

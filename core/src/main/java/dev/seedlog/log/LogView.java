@@ -3,10 +3,11 @@ package dev.seedlog.log;
 import dev.seedlog.record.RecordBatch;
 
 /**
- * A log, whether it is loaded or still in recovery, as the classes see it that find and track its damage.
+ * A read-only view of a log, used to detect and track corruption both during recovery and after the log is loaded.
  *
- * <p>The checksum of a batch leaves out its base offset and its leader epoch. From {@link #gapsBelow} on, both follow
- * from the rest of the log. Below it, the checksum of each segment's offsets covers them.
+ * <p>The batch CRC does not cover the base offset or the leader epoch, so these fields need other checks. At or above
+ * {@link #gapsBelow}, offsets are contiguous and both fields can be derived from the rest of the log. Below that
+ * offset, they are protected by a per-segment offset checksum.
  */
 public interface LogView {
 
@@ -23,15 +24,15 @@ public interface LogView {
     boolean isClosed();
 
     /**
-     * The end of the part in which offsets may be missing for a reason: a replica has compacted it, its records were
-     * given up, or Kafka has written it.
+     * The offset below which the log may legitimately have offset gaps, because a replica compacted that range, lost
+     * records in it were discarded, or it was written by Apache Kafka.
      */
     long gapsBelow();
 
-    /** The leader epoch of the record at an offset, if a checked source has it; otherwise -1. */
+    /** The leader epoch of the record at an offset, or -1 if the epoch is not known from a verified source. */
     int certainEpochOf(long offset);
 
-    /** Whether the log lacks records without a reason, if it has none from one offset to before another one. */
+    /** Whether a gap covering {@code [fromOffset, toOffset)} would indicate data loss rather than a legitimate gap. */
     default boolean isLoss(long fromOffset, long toOffset) {
         return toOffset > fromOffset && toOffset > Math.max(gapsBelow(), logStartOffset());
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.log;
 
-/** A compaction that is reading a log's segments. The log notifies it when they change. */
+/** Callbacks through which a log tells a running compaction that the log was truncated or closed. */
 public interface OngoingCompaction {
 
     /** The end of the compacted range, exclusive. */
@@ -9,6 +9,6 @@ public interface OngoingCompaction {
     /** The log was truncated within the compacted range: the compacted segments must not be used. */
     void abandon();
 
-    /** The log closes. Its next start removes or completes unfinished files. */
+    /** Called when the log closes. Recovery later deletes unfinished files or completes the segment swap. */
     void stop();
 }

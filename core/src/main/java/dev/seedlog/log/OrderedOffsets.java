@@ -5,9 +5,10 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.file.LogOffsets;
 
 /**
- * The offsets of a loaded log. Appends, flushes, replication, retention and compaction each move some of them, often
- * turns after their decision. An outdated value could delete uncommitted records, or count unwritten ones as durable.
- * So each change is a method that keeps this order, and stops the node rather than break it:
+ * Holds the offsets of a loaded log and enforces their ordering. Appends, flushes, replication, retention and
+ * compaction each update some of the offsets, often several event loop iterations after computing the new value. A
+ * stale value could delete uncommitted records or mark unwritten records as durable. Every update therefore goes
+ * through a method that preserves the following invariants, and crashes the node rather than violate them:
  *
  * <pre>{@code
  * replication:   start         <= highWatermark  <= end
@@ -15,11 +16,12 @@ import dev.seedlog.log.file.LogOffsets;
  * compaction:                     compactedBelow <= end
  * }</pre>
  *
- * <p>The rows are independent. With the end at 10, the high watermark may be 8 and the flushed end 3, because
- * replication commits records without a flush. DeleteRecords may then advance the start to 8, but not to 9. A
- * truncation to 2 lowers all four to 2.
+ * <p>The three invariants are independent. With a log end offset of 10, the high watermark may be 8 while the flushed
+ * end offset is 3, because replication commits records without flushing them. DeleteRecords may then advance the log
+ * start offset to 8, but not to 9. Truncating to offset 2 lowers all four offsets to 2.
  *
- * <p>{@link #gapsBelow} is in no row: a follower allows its leader's gaps before it appends the batches after them.
+ * <p>{@link #gapsBelow} is unconstrained, because a follower must permit the leader's offset gaps before it appends the
+ * batches that follow them.
  */
 final class OrderedOffsets {
 
@@ -32,7 +34,7 @@ final class OrderedOffsets {
     private long gapsBelow;
     private long end;
 
-    /** Starts with the offsets that recovery has fitted to the records. */
+    /** Initializes the offsets with values that recovery has already reconciled with the records on disk. */
     OrderedOffsets(TopicPartition partition, RecoveredState.Offsets recovered) {
         this.partition = partition;
         this.start = recovered.logStartOffset();
@@ -55,8 +57,8 @@ final class OrderedOffsets {
     }
 
     /**
-     * Below this offset everything that recovery needs is flushed too, so recovery trusts it. {@link
-     * LogOffsets#NOT_KNOWN} from the loss of the checkpoint until the first flush.
+     * The offset below which both the records and their metadata files are flushed, so that recovery can trust them. If
+     * the checkpoint was lost, this is {@link LogOffsets#NOT_KNOWN} until the first flush.
      */
     long recoveryPoint() {
         return recoveryPoint;
@@ -68,15 +70,15 @@ final class OrderedOffsets {
     }
 
     /**
-     * Compaction may have removed records below this offset; 0 if the log was never compacted. A truncation to a
-     * smaller offset drops the whole log. The new leader may still have records that compaction removed here because
-     * of records that the truncation removes.
+     * The offset below which compaction may have removed records, or 0 if the log was never compacted. Truncating below
+     * this offset discards the entire log. The reason is that the truncated records may have superseded older records,
+     * which this replica has compacted away but the new leader may still have.
      */
     long compactedBelow() {
         return compactedBelow;
     }
 
-    /** See {@link LogView#gapsBelow}. It is durable before the log gets such a gap. */
+    /** See {@link LogView#gapsBelow}. The value is persisted before such a gap is created in the log. */
     long gapsBelow() {
         return gapsBelow;
     }
@@ -91,7 +93,7 @@ final class OrderedOffsets {
         end = offset;
     }
 
-    /** Deletes the records below an offset. They must be committed. */
+    /** Advances the log start offset. The records below the new offset must be committed. */
     void advanceStart(long offset) {
         Invariant.check(offset >= start, "log-start", partition, "the start moves back from offset %d to %d", start,
                 offset);
@@ -100,7 +102,9 @@ final class OrderedOffsets {
         start = offset;
     }
 
-    /** Sets the high watermark to the nearest offset within the log. The leader's one may be beyond this log's end. */
+    /**
+     * Sets the high watermark, clamped to the log's range. The leader's high watermark may exceed the local log end.
+     */
     void setHighWatermark(long offset) {
         highWatermark = Math.max(start, Math.min(offset, end));
     }
@@ -112,7 +116,7 @@ final class OrderedOffsets {
         highWatermark = Math.max(highWatermark, offset);
     }
 
-    /** Raises the flushed end, and returns whether it was lower. */
+    /** Advances the flushed end offset, and returns whether it changed. */
     boolean advanceFlushedEnd(long offset) {
         Invariant.check(offset <= end, "log-flushed-end", partition,
                 "flushed up to offset %d, but the log ends at %d", offset, end);
@@ -145,7 +149,10 @@ final class OrderedOffsets {
         gapsBelow = Math.min(gapsBelow, end);
     }
 
-    /** Sets both bounds and fits the three rows to them. A log that is emptied may continue after its former end. */
+    /**
+     * Sets the log start and end offsets, and clamps the other offsets to restore the invariants. A fully truncated log
+     * may restart beyond its previous end offset.
+     */
     void truncate(long newStart, long newEnd) {
         end = newEnd;
         start = Math.min(newStart, end);
@@ -155,11 +162,15 @@ final class OrderedOffsets {
         compactedBelow = Math.min(compactedBelow, end);
     }
 
-    /** Takes over the offsets of the log that this copy replaces. Both have the same bounds (log-copy-complete). */
+    /**
+     * Takes over the offsets of the log that this future log replaces. Both logs have the same start and end offsets
+     * (invariant {@code log-copy-complete}).
+     */
     void continueFrom(OrderedOffsets original) {
         compactedBelow = original.compactedBelow;
         highWatermark = original.highWatermark;
-        // The new name of the directory is not durable yet: after a power failure, the former files count.
+        // The directory rename is not durable yet, so recovery could still use the original files after a power
+        // failure.
         flushedEnd = Math.min(flushedEnd, original.flushedEnd);
         recoveryPoint = Math.min(recoveryPoint, original.recoveryPoint);
     }

@@ -8,19 +8,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates which bytes of a log are in the page cache, so that reads do not block the shard on the disk. These are the
- * recently appended and the recently prefetched ones. Other reads wait for a prefetch off the shard. Sequential readers
- * wait once: the next range is prefetched while they read.
+ * Estimates which parts of a log are in the page cache, so that reads do not block the shard's event loop on disk I/O.
+ * Recently appended and recently prefetched data is assumed to be cached. Any other read waits for a prefetch that runs
+ * outside the event loop. A sequential reader waits only once, because the next range is prefetched while it reads the
+ * current range.
  *
- * <p>The operating system may have evicted the bytes. Then a read blocks the shard for one disk access.
+ * <p>The estimate is wrong if the operating system has evicted the data. The read then blocks the event loop for one
+ * disk access.
  */
 final class PageCacheTracker {
 
-    /** The newest bytes of a log that are taken to be in the page cache. */
+    /** The number of bytes at the tail of a log that are assumed to be in the page cache. */
     static final long RECENT_BYTES = 64L * 1024 * 1024;
     /** The size of a prefetch: enough for several fetches. */
     static final int AHEAD_BYTES = 4 * 1024 * 1024;
-    /** The most ranges of a log: two for each concurrent reader; further readers wait. */
+    /** The maximum number of ranges tracked per log. Each concurrent reader needs two; additional readers wait. */
     static final int MAX_RANGES = 16;
     /** The time that prefetched bytes are assumed to stay in the page cache. */
     private static final long WARM_NANOS = 30_000_000_000L;
@@ -35,7 +37,7 @@ final class PageCacheTracker {
         this.onPrefetched = onPrefetched;
     }
 
-    /** Bytes of a segment that are being prefetched or were. */
+    /** A byte range of a segment whose prefetch is in progress or complete. */
     private static final class Range {
         private final Segment segment;
         private final int from;
@@ -55,8 +57,8 @@ final class PageCacheTracker {
     }
 
     /**
-     * The position up to which a segment can be read from {@code position} on without the disk. -1 if the disk is
-     * needed: then a prefetch runs, and the log's listener is notified when it ends.
+     * Returns the end position of the cached data that starts at {@code position}. If the data is not cached, returns
+     * -1 and requests a prefetch; the log's listener is notified when the prefetch completes.
      */
     int warmUpTo(int segmentNumber, int position) {
         Segment segment = log.segments.get(segmentNumber);
@@ -156,7 +158,7 @@ final class PageCacheTracker {
             return;
         }
         if (failure != null) {
-            // The verification decides whether sectors are bad or the disk has failed.
+            // Let the scrubber determine whether this is a bad sector or a failed disk.
             log.damage.suspect(range.segment);
         }
         range.arrived = true;

@@ -27,8 +27,9 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one partition: batches with ascending offsets, in a series of segment files. It belongs to one shard, and
- * knows nothing of replicas. A leader or follower tells it the high watermark.
+ * The log of one partition: record batches in offset order, stored in a sequence of segment files. A log is confined to
+ * one shard (a single-threaded event loop). It is unaware of replication; the leader or follower code sets the high
+ * watermark. The diagram shows what each kind of reader can see. A "turn" is one event loop iteration.
  *
  * <pre>
  * start           last stable offset   high watermark      end          queued end
@@ -37,14 +38,16 @@ import org.jspecify.annotations.Nullable;
  *   |-- followers ------------------------------------------|-- this turn --|
  * </pre>
  *
- * <p>A turn queues appends, and {@link #write()} writes them in one operation at the turn's end. So the batches of many
- * producers cost one system call. Log end, producer state and indexes change only then, and a failed write leaves them
- * as they were. A written batch survives a kill; only a flush ({@link FlushTracker}) lets it survive a power failure.
+ * <p>Appends are queued, and {@link #write()} writes the queue at the end of the iteration, so batches from many
+ * producers cost a single system call. The log end offset, producer state and indexes are updated only if that write
+ * succeeds. A written batch survives a process crash, but must be flushed ({@link FlushTracker}) to survive a power
+ * failure.
  *
- * <p>After a truncation nothing may be appended before {@link Listener#onAppendable}. A power failure could otherwise
- * undo the truncation, and mix old records with new ones. {@link OrderedOffsets} has the invariants of the offsets.
+ * <p>After a truncation, callers must wait for {@link Listener#onAppendable} before appending. Otherwise, a power
+ * failure could undo the truncation and mix old records with new records. See {@link OrderedOffsets} for the offset
+ * invariants.
  *
- * <p>All methods that touch the disk throw {@link LogDirectoryOffline} if the log's directory is, or goes, offline.
+ * <p>All methods that access the disk throw {@link LogDirectoryOffline} if the log directory is offline or fails.
  */
 public final class PartitionLog {
 
@@ -61,11 +64,11 @@ public final class PartitionLog {
         default void onWritten(PartitionLog log) {
         }
 
-        /** {@link PartitionLog#flushedEndOffset()} has advanced. Called in the disk phase of a turn. */
+        /** {@link PartitionLog#flushedEndOffset()} has advanced. Called in the event loop's disk phase. */
         default void onFlushed(PartitionLog log) {
         }
 
-        /** Prefetched bytes can be read now. Called in the disk phase of a turn. */
+        /** Prefetched data is ready to be read. Called in the event loop's disk phase. */
         default void onPrefetched(PartitionLog log) {
         }
 
@@ -73,11 +76,11 @@ public final class PartitionLog {
         default void onAppendable(PartitionLog log) {
         }
 
-        /** Bytes are {@linkplain DamagedRanges#suspect suspected} to be damaged. */
+        /** Part of the log is {@linkplain DamagedRanges#suspect suspected} of being corrupt and needs verification. */
         default void onDamageSuspected(PartitionLog log) {
         }
 
-        /** The {@link #damage()} has changed. */
+        /** The corrupt or missing ranges in {@link #damage()} have changed. */
         default void onDamageChanged(PartitionLog log) {
         }
     }
@@ -96,8 +99,7 @@ public final class PartitionLog {
     }
 
     /**
-     * Replaces the files by those of a complete copy, which gets the files of this log. Only the directory changes for
-     * users of this log.
+     * Swaps files with a future log that has fully caught up. Users of this log see no change other than the directory.
      *
      * @param directory the new path of the copy's directory
      * @throws LogDirectoryOffline if renaming it fails; then nothing is exchanged
@@ -122,7 +124,7 @@ public final class PartitionLog {
         storage.appender.skipTo(offset);
     }
 
-    /** Whether nothing is queued, truncated, compacted or indexed. */
+    /** Whether the log is open, with no queued appends and no truncation, compaction or index rebuild in progress. */
     boolean isQuiet() {
         return storage.appender.isQueueEmpty() && isAppendable() && log.compaction == null
                 && log.indexRebuild == null && !log.closed;
@@ -154,7 +156,7 @@ public final class PartitionLog {
         return log.offsets.gapsBelow();
     }
 
-    /** Raises {@link #gapsBelow} to an offset above it, in a later turn. Then {@link Listener#onAppendable} follows. */
+    /** Raises {@link #gapsBelow} asynchronously, and calls {@link Listener#onAppendable} once the value is durable. */
     public void allowGapsBelow(long offset) {
         log.context.health().check();
         storage.allowGapsBelow(offset);
@@ -168,7 +170,7 @@ public final class PartitionLog {
     }
 
     /**
-     * Writes the queued batches of the turn in one operation.
+     * Writes all batches queued during this event loop iteration in one operation.
      *
      * @throws LogDirectoryOffline if that fails; the queue is dropped
      */
@@ -190,8 +192,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Like {@link #read}, but only from memory. Other bytes are prefetched, and the result is cold. After {@link
-     * PartitionLog.Listener#onPrefetched}, the read can be repeated.
+     * Like {@link #read}, but avoids blocking on the disk. If the data is not cached, starts a prefetch and returns
+     * {@link LogRead#COLD}. The caller can retry after {@link PartitionLog.Listener#onPrefetched}.
      */
     public LogRead readWarm(long offset, int maxBytes, boolean minOneBatch, long upperBound) {
         return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.PLAIN));
@@ -202,7 +204,7 @@ public final class PartitionLog {
         return log.search(() -> storage.reader.readWarm(offset, maxBytes, minOneBatch, upperBound, Purpose.CONSUMER));
     }
 
-    /** Whether a response may keep a file of this log open. If not, it takes {@link LogRead#copied}. */
+    /** Whether a fetch response may keep a segment file open. If not, the caller must use {@link LogRead#copied}. */
     public boolean canHoldFile() {
         return log.context.canHoldFile();
     }
@@ -237,7 +239,7 @@ public final class PartitionLog {
      * The aborted transactions in the range of a read.
      *
      * @param fromOffset the start of the read
-     * @param sizeBytes the number of bytes that it has found
+     * @param sizeBytes the number of bytes that the read returned
      */
     public List<AbortedTransaction> abortedTransactionsOfRead(long fromOffset, int sizeBytes) {
         return log.search(() -> storage.reader.abortedTransactions(fromOffset, sizeBytes, lastStableOffset()));
@@ -249,10 +251,10 @@ public final class PartitionLog {
     }
 
     /**
-     * Removes the records from {@code offset} on, and the whole batch that contains it. {@link #logEndOffset} then
-     * returns the actual end. The append queue must be empty. If anything was removed, nothing may be appended until
-     * {@link PartitionLog.Listener#onAppendable}. Records that may have been committed are {@linkplain TruncatedRecords
-     * set aside} first.
+     * Removes all records at or above {@code offset}, including the entire batch that contains the offset.
+     * {@link #logEndOffset} then returns the actual end offset. The append queue must be empty. If anything was
+     * removed, appends must wait for {@link PartitionLog.Listener#onAppendable}. Records that may have been committed
+     * are {@linkplain TruncatedRecords quarantined} first.
      *
      * @return whether anything was removed
      */
@@ -262,8 +264,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Removes all records. The log then starts and ends at {@code offset}. Records below it are deleted; otherwise like
-     * {@link #truncateTo}.
+     * Removes all records and restarts the log at {@code offset}. Records below that offset are deleted without being
+     * quarantined. In other respects, this behaves like {@link #truncateTo}.
      */
     public void truncateFullyAndStartAt(long offset) {
         checkWritten();
@@ -311,7 +313,7 @@ public final class PartitionLog {
         log.producers.expire(log.context.clock().nanoTime(), Nanos.ofMillis(log.config.producerIdExpirationMs()));
     }
 
-    /** Flushes the log as it is now, and then notifies the listener. Requests during a flush share the next one. */
+    /** Flushes everything written so far, then notifies the listener. Requests made during a flush are coalesced. */
     public void requestFlush() {
         storage.flushes.request();
     }
@@ -325,9 +327,9 @@ public final class PartitionLog {
     }
 
     /**
-     * Reports damage that keeps a truncation from completing. A log without damaged ranges cannot skip it.
+     * Throws if corruption is blocking a truncation. A log that does not track corrupt ranges cannot skip them.
      *
-     * @throws CorruptFileException if the pending truncation has met damage
+     * @throws CorruptFileException if the pending truncation has encountered corruption
      */
     public void checkTruncation() {
         storage.truncation.check();
@@ -343,14 +345,14 @@ public final class PartitionLog {
         log.config = config;
     }
 
-    /** Stores the high watermark, for the checkpoint and retention. The replica decides on it. */
+    /** Stores the high watermark computed by the replica, for use by checkpointing and retention. */
     public void highWatermark(long offset) {
         log.offsets.setHighWatermark(offset);
         log.producers.onHighWatermark(log.offsets.highWatermark());
         log.context.probes().committed(log.topicId, log.directory, log.offsets.highWatermark(), log.lastStableOffset());
     }
 
-    /** The high watermark that was stored last, or that of the checkpoint. */
+    /** The most recently stored high watermark, initially loaded from the checkpoint. */
     public long highWatermark() {
         return log.offsets.highWatermark();
     }
@@ -368,12 +370,12 @@ public final class PartitionLog {
         return log.offsets.start();
     }
 
-    /** This log together with its records in an object store. */
+    /** A combined view of the local log and the records in tiered storage. */
     public TieredLog tiers() {
         return tiers;
     }
 
-    /** The records that the log should have and lacks. */
+    /** The corrupt or missing offset ranges in this log. */
     public DamagedRanges damage() {
         return log.damage;
     }
@@ -399,24 +401,25 @@ public final class PartitionLog {
     }
 
     /**
-     * Sets whether all replicas are in sync. Otherwise no tombstone or transaction marker expires. A replica that
-     * missed it would keep a deleted key, or take aborted records for part of a later transaction.
+     * Sets whether all replicas are in sync. Tombstones and transaction markers expire only while they are. A replica
+     * that missed a tombstone would keep the deleted key, and a replica that missed an abort marker would treat the
+     * aborted records as part of a later transaction.
      */
     public void setFullyReplicated(boolean areAllInSync) {
         log.isFullyReplicated = areAllInSync;
     }
 
-    /** The current offsets, for an event. */
+    /** The current log start offset, log end offset and high watermark, for event reporting. */
     public LogExtent extent() {
         return new LogExtent(log.offsets.start(), log.offsets.end(), log.offsets.highWatermark());
     }
 
-    /** The free space of its log directory. */
+    /** The free disk space tracker for the log directory. */
     public DirectorySpace space() {
         return log.context.space();
     }
 
-    /** The probes of its shard. */
+    /** The shard's instrumentation probes. */
     public Probes probes() {
         return log.context.probes();
     }
@@ -509,8 +512,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Gives up the records in holes, because the partition has no other replica. Readers skip them, as in Kafka. A hole
-     * at the log start moves the start.
+     * Accepts the loss of missing records when the partition has no other replica. Readers then skip the gaps, as in
+     * Kafka. If records are missing at the start of the log, the log start offset advances past them.
      *
      * @throws LogDirectoryOffline if the new start cannot be written
      */
@@ -525,7 +528,7 @@ public final class PartitionLog {
         }
     }
 
-    /** The number of committed offsets that truncations have set aside since the start. */
+    /** The number of committed offsets that truncations have quarantined since startup. */
     public long setAsideCommittedRecords() {
         return log.setAsideCommittedRecords;
     }
@@ -550,12 +553,12 @@ public final class PartitionLog {
         return log.lowerCleanedOffset(done);
     }
 
-    /** Makes the current {@link Inventory} durable. {@code done} is called at once if it is already. */
+    /** Persists the current {@link Inventory}. Calls {@code done} immediately if the file is already up to date. */
     public void updateInventory(DiskDone done) {
         storage.flushes.inventory().update(done);
     }
 
-    /** The log as the cleaner sees it. Valid until the log moves to another directory. */
+    /** The log cleaner's interface to this log. Valid until the log moves to another log directory. */
     public CompactableLog forCompaction() {
         return storage.compactable;
     }

@@ -19,11 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ways to end a damaged range of a log: a truncation before it, or an overwrite with the original batches, which
- * an operator may also do.
+ * Repairs one corrupt or missing range in a log. The range is either overwritten in place with the original batches, or
+ * removed by truncating the log and fetching again. This class also detects when an operator has restored the file in
+ * place.
  *
- * <p>An overwrite begins when a copy of the damaged bytes is durable. No valid byte of the segment changes, so a crash
- * at any step leaves the range damaged or repaired, and the indexes stay right.
+ * <p>An overwrite starts only after a quarantine copy of the corrupt bytes is durable. It never changes a valid byte in
+ * the segment, so a crash at any step leaves the range either corrupt or repaired, and the indexes remain correct.
  */
 public final class RangeRepair {
 
@@ -44,7 +45,10 @@ public final class RangeRepair {
         this.range = range;
     }
 
-    /** The repair of a log's first damaged range; null if it has none, or may not follow yet. */
+    /**
+     * Creates a repair for the log's first corrupt or missing range. Returns null if there is no such range, or if the
+     * replica may not fetch yet because a possibly lost tail must first be reported to the controller.
+     */
     public static @Nullable RangeRepair ofFirstRange(PartitionLog log) {
         if (!log.damage().isEmpty()) {
             log.damage().refresh();
@@ -57,13 +61,16 @@ public final class RangeRepair {
         return range;
     }
 
-    /** Where the log must be truncated to fetch the range again: at the start of its segment, or of the log. */
+    /**
+     * The offset to truncate to in order to re-fetch the range: the first missing offset for a hole, otherwise the
+     * segment's base offset. If that offset lies in the compacted range, returns the log start offset instead.
+     */
     public long refetchOffset() {
         long offset = range.isHole() ? range.startOffset() : segment.baseOffset();
         return offset < log.offsets.compactedBelow() ? log.offsets.start() : Math.max(offset, log.offsets.start());
     }
 
-    /** Whether the original batches alone repair the range. They do not if the producer state lacks them. */
+    /** Whether an in-place overwrite can repair the range. It cannot if producer state replay skipped the batches. */
     public boolean canOverwrite() {
         return log.damage.segmentOf(range) == segment && !segment.damage().isSkippedByReplay() && !range.isHole()
                 && range.overlaps(log.offsets.start(), log.offsets.end()) && range.sizeBytes() <= MAX_OVERWRITE_BYTES
@@ -71,8 +78,8 @@ public final class RangeRepair {
     }
 
     /**
-     * The damaged bytes of a range that {@linkplain #canOverwrite can be overwritten}, if this replica or its earlier
-     * leaders may have compacted it; otherwise null.
+     * Returns the corrupt bytes of a range that {@linkplain #canOverwrite can be overwritten}, if this replica or an
+     * earlier leader may have compacted the range. Otherwise returns null.
      *
      * @throws dev.seedlog.log.file.LogDirectoryOffline if they cannot be read
      */
@@ -90,7 +97,9 @@ public final class RangeRepair {
         return damaged;
     }
 
-    /** Sets the damaged bytes aside, and writes the original batches in their place. The log reports the end. */
+    /**
+     * Quarantines the corrupt bytes and overwrites them with the original batches, then notifies the log's listener.
+     */
     public void overwrite(byte[] original) {
         if (log.damage.beginOverwrite()) {
             batches = original;
@@ -99,8 +108,9 @@ public final class RangeRepair {
     }
 
     /**
-     * Ends the range if its bytes are valid again, because an operator has restored the file in place. A larger range,
-     * or one that the producer state lacks, is only examined at the next start.
+     * Clears the range if its bytes are valid again because an operator restored the file in place. A range that
+     * exceeds {@link SegmentVerification#SLICE_BYTES}, or that producer state replay skipped, is not rechecked until
+     * the next startup.
      */
     public void endIfRestored() {
         if (range.isHole() || range.sizeBytes() > SegmentVerification.SLICE_BYTES || log.damage.isOverwriting()
@@ -159,7 +169,7 @@ public final class RangeRepair {
         log.damage.endOverwrite();
     }
 
-    /** Takes the next step, unless the last one has failed, or a truncation or retention has changed the range. */
+    /** Runs the next step, unless the previous step failed or truncation or retention has changed the range. */
     private void proceed(@Nullable DiskException failure, Runnable step) {
         if (log.closed || !log.context.health().isOnline()) {
             return;

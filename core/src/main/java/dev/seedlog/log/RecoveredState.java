@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a recovery, from which {@link LogLocation#open} makes a log.
+ * The result of log recovery, which {@link LogLocation#open} turns into an open log.
  *
  * @param topicId the topic's id, or {@link Uuid#ZERO} if the directory does not have it
  * @param contents the contents, with at least one segment
- * @param inventory the inventory in its file; null if the file is corrupt or lost
- * @param epochsChecksum the checksum of the leader epochs in their file, if recovery has believed them
+ * @param inventory the inventory read from disk; null if the file is corrupt or missing
+ * @param epochsChecksum the checksum of the leader epoch checkpoint, if recovery trusted that file
  */
 public record RecoveredState(Uuid topicId, LogContents contents, @Nullable Inventory inventory, long epochsChecksum,
         Offsets offsets, Unflushed unflushed) {
@@ -33,11 +33,11 @@ public record RecoveredState(Uuid topicId, LogContents contents, @Nullable Inven
     }
 
     /**
-     * The parts that may not be durable, and that the log's next flush must cover.
+     * Describes the recovered data that may not be durable yet and must be included in the log's next flush.
      *
-     * @param directoryMayBeNew whether the directory's own name and the topic id are among them
-     * @param afterKill whether the last process may have left files and names that it did not flush
-     * @param sealedSegments the segments before the active one that recovery has checked
+     * @param directoryMayBeNew whether the partition directory's own entry and the topic id file need flushing
+     * @param afterKill whether the previous process may have left unflushed file contents or directory entries
+     * @param sealedSegments the inactive segments that recovery has scanned
      * @param snapshots the producer snapshots that recovery has rebuilt
      */
     public record Unflushed(boolean directoryMayBeNew, boolean afterKill, List<Segment> sealedSegments,

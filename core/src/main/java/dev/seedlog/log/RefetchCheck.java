@@ -15,11 +15,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks in slices whether a log has all records of a set-aside file again, committed and flushed.
+ * Determines whether a quarantined segment file is redundant because all of its records have been re-fetched into the
+ * log, committed and flushed. The comparison runs incrementally.
  *
- * <p>The file must consist of complete batches. For each one, the log must have a valid batch with an equal header: the
- * same offsets, leader epoch, length and checksum. That batch is the original, even if the file's records are damaged.
- * A damaged header proves nothing, so its file counts as different.
+ * <p>The file must consist of complete batches. For each batch, the log must contain a valid batch with an identical
+ * header: the same offsets, leader epoch, length and CRC. A matching header identifies the original batch even if the
+ * quarantined records are corrupt. A corrupt header cannot be matched, so the file is then treated as different from
+ * the log.
  */
 final class RefetchCheck {
 
@@ -27,11 +29,11 @@ final class RefetchCheck {
     enum Result {
         /** More steps follow. */
         RUNNING,
-        /** The log is behind the file, or a disk operation is pending. A later step continues. */
+        /** The log has not caught up with the file, or a disk operation is pending. Try again later. */
         WAITING,
-        /** The log has all records. This holds only for the current turn. */
+        /** The log contains all of the file's records. Valid only during the current event loop iteration. */
         REFETCHED,
-        /** The file may have something that the log lacks. */
+        /** The file may contain data that is missing from the log. */
         DIFFERENT
     }
 
@@ -50,7 +52,7 @@ final class RefetchCheck {
     private boolean prefetched;
     private boolean flushed;
 
-    /** Prepares to check a file in the log's directory. {@code onDiskDone} follows the pending disk operations. */
+    /** Prepares to check a file in the partition directory. {@code onDiskDone} is called when pending I/O completes. */
     RefetchCheck(LogStorage storage, String name, long sizeBytes, Runnable onDiskDone) {
         this.storage = storage;
         this.log = storage.state;
@@ -66,9 +68,9 @@ final class RefetchCheck {
     }
 
     /**
-     * Takes the next step. The log must have no damage, and must not have been truncated since the first step.
+     * Performs the next step. The log must be intact and must not have been truncated since the first step.
      *
-     * @param buffer returns a buffer with room for a slice
+     * @param buffer supplies a buffer of at least {@link #SLICE_BYTES} bytes
      */
     Result advance(Supplier<UnsafeBuffer> buffer) {
         if (isBlocked() || log.offsets.highWatermark() < (position < sizeBytes ? endOffset + 1 : endOffset)) {
@@ -105,7 +107,7 @@ final class RefetchCheck {
         prefetch(file, position, SLICE_BYTES);
         return log.search(() -> {
             Segment segment = log.segments.get(Math.max(0, log.segments.floor(endOffset)));
-            // The last batch of a slice reaches beyond its end.
+            // The last batch may extend beyond the end of the slice.
             prefetch(segment.file(), segment.positionBefore(endOffset), SLICE_BYTES + SegmentVerification.SLICE_BYTES);
             return Result.WAITING;
         });
@@ -166,7 +168,10 @@ final class RefetchCheck {
         return scan.isCrcValid();
     }
 
-    /** Flushes the compared segments itself, because after a start the flushed end comes from a checkpoint. */
+    /**
+     * Flushes the compared segments explicitly, because after a restart the flushed end offset is only a checkpointed
+     * value.
+     */
     private Result finish() {
         if (!log.segments.all().containsAll(compared)) {
             // Compaction or retention has removed a segment, so the comparison starts again.

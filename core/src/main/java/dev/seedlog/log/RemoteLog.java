@@ -8,14 +8,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a partition that are in an object store. No method waits for the store: bytes that are not in memory
- * are requested, and the requests that wait for the partition are woken when they arrive.
+ * Provides access to the records of a partition that are in the object store (tiered storage). No method blocks on the
+ * object store. Data that is not in memory is requested asynchronously, and requests waiting on the partition are woken
+ * when it arrives.
  *
- * <p>Only the leader reads records. All offsets from {@link #startOffset()} to the local log start are in the store,
- * unless it has lost objects. Their readers wait.
+ * <p>Only the leader reads remote records. The object store contains all offsets from {@link #startOffset()} up to the
+ * local log start offset, unless objects have been lost. Readers of lost offsets wait.
  */
 public interface RemoteLog {
-    /** A search needs bytes that are on their way. It can be repeated when the partition has changed. */
+    /** Thrown when a lookup needs data that is still loading. Retry the lookup when the partition signals a change. */
     final class NotLoadedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -27,8 +28,8 @@ public interface RemoteLog {
     /**
      * The result of a read.
      *
-     * @param aborted the aborted transactions that have records in it, if they were requested
-     * @param minWaitMs the time that a fetch waits for a cold read, whatever its own limit
+     * @param aborted the aborted transactions that overlap the batches, if requested
+     * @param minWaitMs how long a fetch waits for uncached data, even if the request's maximum wait is shorter
      */
     record Read(LogRead batches, List<AbortedTransaction> aborted, int minWaitMs) {
     }
@@ -39,7 +40,7 @@ public interface RemoteLog {
     /** Whether this broker leads the partition, and has read its manifest. */
     boolean isLoaded();
 
-    /** The offset after the last uploaded record; -1 if there is none, or unless {@link #isLoaded()}. */
+    /** The offset after the last uploaded record; -1 if nothing was uploaded or {@link #isLoaded()} is false. */
     long endOffset();
 
     /** The leader epochs of the uploaded records after their last gap; empty unless {@link #isLoaded()}. */
@@ -49,15 +50,16 @@ public interface RemoteLog {
      * Finds batches for a consumer, as {@link PartitionLog#readForConsumer} does.
      *
      * @param committedOnly whether the aborted transactions are needed
-     * @throws CorruptFileException if the object is missing or damaged
+     * @throws CorruptFileException if the object is missing or corrupt
      */
     Read read(long offset, int maxBytes, boolean minOneBatch, long upperBound, boolean committedOnly);
 
     /**
-     * The first batch from an offset on that has this timestamp or a later one; null if only the local log can have it.
+     * Returns the first batch at or after {@code fromOffset} with a timestamp of at least {@code timestampMs}, or null
+     * if such a batch can only be in the local log.
      *
      * @throws NotLoadedException if the result is not known yet
-     * @throws CorruptFileException if an object is missing or damaged
+     * @throws CorruptFileException if an object is missing or corrupt
      */
     @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset);
 
@@ -68,33 +70,36 @@ public interface RemoteLog {
      */
     long maxTimestampMs();
 
-    /** Has the leader advance the start of the partition: first in the manifest, then in the local log. */
+    /** Advances the partition's log start offset on the leader: first in the manifest, then in the local log. */
     void deleteRecordsBefore(long offset);
 
-    /** The leader has told this follower that the partition starts at this offset or later. That deletes no object. */
+    /** Called on a follower with the leader's lower bound for the log start offset. Does not delete any objects. */
     void onLeaderStart(long offset);
 
     /**
-     * Finds the offset at which a follower can begin its log, with the state of the producers there.
+     * Finds an offset at which a follower can restart its local log, together with the producer state at that offset.
      *
-     * @param minOffset the lowest offset that will do, unless the uploads end before it
-     * @param leaderEpoch the epoch of the leader; a manifest of another one is not used
-     * @param ofLeader the state at {@code minOffset}, if the leader has sent it. Then the search does not fail
-     * @param done gets null if the search has failed
+     * @param minOffset the lowest acceptable offset, unless the uploaded records end before it
+     * @param leaderEpoch the current leader epoch; a manifest from a different epoch is not used
+     * @param ofLeader the producer state at {@code minOffset}, if the leader sent it. If present, the search cannot
+     *     fail
+     * @param done receives the result, or null if the search failed
      */
     void findRestartPoint(long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
             Consumer<@Nullable RestartPoint> done);
 
     /**
-     * An offset at which a follower can begin its log.
+     * An offset at which a follower can restart its local log.
      *
-     * @param producers the state at that offset
-     * @param epochBefore the leader epoch of the record before the requested offset; -1 if it is not in the store
-     * @param isOnlyCopy whether the follower has earlier records that the store lacks, which it must set aside
+     * @param producers the producer state at that offset
+     * @param epochBefore the leader epoch of the record before the requested offset; -1 if that record is not in the
+     *     object store
+     * @param isOnlyCopy whether the follower holds earlier records that are missing from the object store, and must
+     *     therefore quarantine them
      */
     record RestartPoint(ProducerSnapshot producers, int epochBefore, boolean isOnlyCopy) {
     }
 
-    /** Cold bytes of the local log can be read now. */
+    /** Called when local log data that a read was waiting for becomes readable. */
     void onLocalReadable();
 }

@@ -13,12 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes segments by age, size and log start. The log start moves first and is made durable before any file is
- * deleted. So if a power cut brings some of the files back, recovery deletes them as below the log start.
+ * Deletes segments that exceed the retention time or size, or that lie below the log start offset.
  *
- * <p>The checkpointed recovery point must have passed the segments too. If the log start is lost, it shows recovery
- * that a gap after a restored segment is not the log's end. The {@link Inventory} must have the new start as well, or
- * recovery would then miss the deleted segments.
+ * <p>Recovery must be able to distinguish deleted segments from lost segments, and a power failure can undo any subset
+ * of the deletions. Three things are therefore made durable before any file is deleted:
+ *
+ * <ul>
+ *   <li>The new log start offset. If deleted files reappear, recovery deletes them again.
+ *   <li>A recovery point beyond the deleted segments. If the log start offset checkpoint is lost, the recovery point
+ *       shows that a gap after a reappeared segment is not the end of the log.
+ *   <li>An {@link Inventory} with the new log start offset. Otherwise, losing that checkpoint would make recovery
+ *       report the deleted segments as missing.
+ * </ul>
  */
 final class Retention {
 
@@ -43,10 +49,10 @@ final class Retention {
     /** See {@link PartitionLog#applyRetention}. */
     int apply() {
         log.context.health().check();
-        // On a busy partition, records are queued at any time.
+        // Write the queue first, because a busy partition always has queued records.
         appender.write();
         int expired = log.search(() -> countExpired(log.context.clock().epochMillis()));
-        // Without room for a roll, the active segment expires at the next check.
+        // If there is no capacity for a roll, leave the active segment for the next retention check.
         if (expired == log.segments.size()
                 && !(log.context.rolls().hasRoom() && log.context.space().tryTakeForRoll())) {
             expired--;
@@ -70,7 +76,7 @@ final class Retention {
         return expired;
     }
 
-    /** The rule by which the last segment below the new start is deleted. */
+    /** Creates the event that says which limit, size or time, caused the last expired segment to be deleted. */
     private LogEvent expiry(long newStart) {
         int expired = countBelow(newStart);
         long remainingBytes = log.segments.all().stream().skip(expired).mapToLong(Segment::sizeBytes).sum();
@@ -94,7 +100,8 @@ final class Retention {
         log.offsets.advanceStart(offset);
         log.context.probes().report(LOG, deletion);
         log.context.probes().deleted(log.topicId, log.directory, offset);
-        // Without its checkpoint, only this copy of the start distinguishes deleted segments from vanished ones.
+        // If the checkpoint is lost, only the inventory's start offset distinguishes deleted segments from lost
+        // segments.
         flushes.inventory().update();
         onStartMoved();
     }
@@ -132,7 +139,8 @@ final class Retention {
             if (old && segment.damage().ranges().isEmpty() || surplus) {
                 expired = number + 1;
             } else if (!old && segment.hasRecords()) {
-                // A segment of unknown age expires with the next one: it has no records, or damage hides some.
+                // A segment of unknown age (empty or partly corrupt) does not stop the scan; it expires with its
+                // successor.
                 break;
             }
             surplusBytes -= segment.sizeBytes();
@@ -196,7 +204,7 @@ final class Retention {
         if (!mayProceed(failure)) {
             return;
         }
-        // The start may have moved further meanwhile; segments up to there wait until that is durable too.
+        // The log start offset may have advanced again. Only delete segments below the value that is durable.
         long start = Math.min(durableStart, log.offsets.start());
         long firstKept = log.segments.get(countBelow(start)).baseOffset();
         if (log.offsets.recoveryPoint() < firstKept || flushes.isSnapshotPending(firstKept)) {
@@ -215,13 +223,13 @@ final class Retention {
         } catch (DiskException e) {
             log.context.health().fail("deleting segments of " + log.directory, e);
         } catch (LogDirectoryOffline e) {
-            // The directory's listener knows.
+            // The log directory's failure listener has already been notified.
         }
     }
 
     /**
-     * Waits until the recovery point and the producer snapshots have reached the first segment that stays. After a
-     * restart, duplicates are detected with its snapshot.
+     * Waits until the recovery point and the producer snapshots have reached the first retained segment. Duplicate
+     * detection after a restart depends on the snapshot at that segment's base offset.
      */
     private void awaitFlush(long durableStart, long durableRecoveryPoint) {
         if (!awaitingFlush) {
@@ -234,8 +242,8 @@ final class Retention {
     }
 
     /**
-     * Deletes the files of a segment that was taken out of the list. The producer snapshot at its base offset is kept
-     * for a compacted segment that begins there.
+     * Schedules deletion of a segment that was removed from the segment list. The producer snapshot at its base offset
+     * is kept if a compacted segment now starts at that offset.
      */
     void remove(Segment segment) {
         flushes.onRemoved(segment);

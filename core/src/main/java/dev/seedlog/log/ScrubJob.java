@@ -12,9 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies a part of a loaded log, segment by segment. Each slice is prefetched, so the shard does not wait for the
- * disk. After all batches of a segment, it verifies the indexes and the producer snapshot, and rebuilds them if
- * necessary. Records that are appended, truncated or compacted meanwhile may be left out.
+ * Verifies a range of a loaded log for the scrubber, one segment at a time. Data is prefetched in slices so that the
+ * event loop does not block on the disk. After verifying all batches in a segment, the job checks the segment's indexes
+ * and producer snapshot, and rebuilds them if necessary. Records that are appended, truncated or compacted while the
+ * job runs may be skipped.
  */
 final class ScrubJob {
 
@@ -30,19 +31,20 @@ final class ScrubJob {
     private long nextOffset;
     private long leftBytes;
     private @Nullable SegmentVerification verification;
-    /** The segment whose batches are verified, and whose other files are next. */
+    /** The segment whose batches have been verified and whose indexes and producer snapshot are checked next. */
     private @Nullable Segment verified;
     private @Nullable IndexRebuild rebuild;
     private @Nullable SegmentRestore restore;
-    /** Whether it is a part of a pass, and whether the small files are still to be verified. */
+    /** Whether this job is part of a periodic scrubber pass. */
     private boolean isOfPass;
+    /** Whether the log's metadata files still need to be verified. */
     private boolean checksSmallFiles;
     private long truncations;
     private boolean truncationDeferred;
     private int prefetching;
     private boolean prefetched;
 
-    /** Prepares to verify about {@code sizeBytes}, from the batch with {@code offset} on. */
+    /** Creates a job that verifies about {@code sizeBytes} bytes, starting at the batch containing {@code offset}. */
     ScrubJob(LogStorage storage, long offset, long sizeBytes, Runnable onPrefetched) {
         this.storage = storage;
         this.log = storage.state;
@@ -60,7 +62,7 @@ final class ScrubJob {
         return job;
     }
 
-    /** Whether the part is verified, or the log cannot be read any more. */
+    /** Whether the range has been verified or the log is no longer readable. */
     boolean isDone() {
         boolean isBusy = verification != null && verification.isSearching() || verified != null
                 || rebuild != null && !rebuild.hasEnded();
@@ -127,7 +129,7 @@ final class ScrubJob {
         Segment segment = requireVerification().segment();
         int position = requireVerification().position();
         prefetched = true;
-        // The last batch of a slice reaches beyond its end.
+        // The last batch may extend beyond the end of the slice.
         prefetch(segment.file(), position,
                 Math.min(2 * SegmentVerification.SLICE_BYTES, segment.sizeBytes() - position));
         return prefetching > 0 ? WAITING : 0;
@@ -185,7 +187,8 @@ final class ScrubJob {
         boolean complete = requireVerification().advance();
         while (requireVerification().isSearching()
                 && requireVerification().position() - from < SegmentVerification.SLICE_BYTES) {
-            // The rest of the slice is in memory, and damage should be known as early as possible.
+            // Keep going: the rest of the slice is already cached, and corruption should be reported as early as
+            // possible.
             complete = requireVerification().advance();
         }
         if (!log.damage.isEmpty() && log.compaction != null) {

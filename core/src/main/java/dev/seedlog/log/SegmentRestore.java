@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a segment a file again after its name was deleted under a running broker. It copies the batches from the open
- * descriptor, which may be their last copy.
+ * Recreates a segment file that was unlinked while the broker was running. The batches are copied from the open file
+ * descriptor, which may refer to the last remaining copy of the data.
  */
 final class SegmentRestore {
 
@@ -35,7 +35,7 @@ final class SegmentRestore {
         return segment.sizeBytes() > 0 && !log.context.disk().exists(segment.file().path());
     }
 
-    /** Copies a slice; true if it has ended. It gives up if the segment has got another path. */
+    /** Copies the next slice. Returns true when the copy is complete, or is aborted because the segment was renamed. */
     boolean advance() {
         LogState log = storage.state;
         if (!path.equals(segment.file().path())) {
@@ -58,7 +58,7 @@ final class SegmentRestore {
         return true;
     }
 
-    /** Closes the copy. The next start deletes an incomplete one. */
+    /** Closes the new file. An incomplete copy is deleted at the next startup. */
     void close() {
         copy.file().close();
     }

@@ -14,11 +14,15 @@ import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the batches of a segment in slices, and adds each damaged range to the log's {@link DamagedRanges}. A range
- * reaches from the last valid batch to the next one. No checksum covers a batch's base offset and leader epoch. If they
- * contradict the batch before, either may be wrong, so the range contains both.
+ * Verifies a segment's batches incrementally, and records each corrupt range in the log's {@link DamagedRanges}. A
+ * corrupt range extends from the end of the last valid batch to the start of the next valid batch.
  *
- * <p>A gap without a reason is a hole if the next batch confirms the one after the gap. Otherwise that batch is wrong.
+ * <p>The CRC does not cover a batch's base offset or leader epoch. If these fields conflict with the previous batch,
+ * either batch could be wrong, so the range includes both.
+ *
+ * <p>An unexpected offset gap can mean missing records or a corrupt base offset. If the two batches after the gap are
+ * consistent with each other, the gap is recorded as missing records (a hole). Otherwise, the first batch after the gap
+ * is treated as corrupt.
  */
 public final class SegmentVerification {
 
@@ -36,12 +40,13 @@ public final class SegmentVerification {
     private long maxEndOffset;
     private final long tornFromOffset;
     private int maxEpoch = Integer.MAX_VALUE;
-    /** The end of the valid batches so far, and their end before the last one. */
+    /** The end of the batches verified so far. */
     private Boundary valid;
+    /** The boundary before the last valid batch, or null if unknown. */
     private @Nullable Boundary validBeforeLast;
-    /** The base offset of the last valid batch, if there is a gap without a reason before it. */
+    /** The base offset of the last valid batch, if an unexpected offset gap precedes it. */
     private long offsetAfterGap = UNKNOWN;
-    /** The checksum of the offsets so far, and the one that all of them should have. */
+    /** The running checksum of the batch offsets, which must finally match {@link #expectedOffsetsChecksum}. */
     private long offsetsChecksum;
     private long expectedOffsetsChecksum = SegmentSummary.UNKNOWN;
     private boolean checksEnd;
@@ -52,7 +57,7 @@ public final class SegmentVerification {
     private long corruptPosition;
     private long corruptEndPosition;
 
-    /** A position between two batches, with the end offset and the leader epoch of the one before it. */
+    /** A file position between two batches, with the end offset and leader epoch of the preceding batch. */
     private record Boundary(int position, long offset, int epoch) {
     }
 
@@ -78,7 +83,7 @@ public final class SegmentVerification {
         int position = offset <= segment.baseOffset() ? 0 : segment.positionBefore(offset - 1);
         SegmentVerification verification = new SegmentVerification(log.context, log, log.contents(), segment, position,
                 log.offsets.end(), Long.MAX_VALUE);
-        // The files may still have truncated batches, whose epochs are forgotten.
+        // During a truncation, the files may still contain batches whose epochs were already removed from the cache.
         if (!log.truncationDeferred) {
             verification.maxEpoch = log.epochs.latestEpoch() >= 0 ? log.epochs.latestEpoch() : Integer.MAX_VALUE;
             verification.maxEndOffset = verification.endOffset;
@@ -99,7 +104,7 @@ public final class SegmentVerification {
         return new SegmentVerification(context, log, contents, segment, 0, flushedEndOffset, tornFromOffset);
     }
 
-    /** Does a part of the work; true if it is complete. */
+    /** Performs the next step, and returns true when the verification is complete. */
     public boolean advance() {
         if (search == null) {
             return verifySlice();
@@ -128,7 +133,9 @@ public final class SegmentVerification {
         return step == BatchScan.Step.END ? end() : onInvalid(scan, step);
     }
 
-    /** Moves past a valid batch; false if the verification ends at a gap before it, which a crash may have left. */
+    /**
+     * Advances past a valid batch. Returns false if verification stops at a preceding gap that a crash may have left.
+     */
     private boolean accept(BatchScan scan) {
         confirmGap();
         RecordBatch batch = scan.batch();
@@ -144,7 +151,7 @@ public final class SegmentVerification {
         return true;
     }
 
-    /** The end of the valid batches so far, or of a known range after them. */
+    /** The end offset of the batches verified so far, including any known corrupt range that follows them. */
     private long knownEndOffset() {
         return Math.max(valid.offset, segment.damage().endOffsetBefore(valid.position));
     }
@@ -190,10 +197,10 @@ public final class SegmentVerification {
                 && !log.hasWrongEpoch(batch);
     }
 
-    /** Starts a damaged range at the scan's position; true if the verification ends instead. */
+    /** Starts a corrupt range at the scan position. Returns true if the verification ends there instead. */
     private boolean onInvalid(BatchScan scan, BatchScan.Step step) {
         if (valid.offset == UNKNOWN) {
-            // Only the batch before the damage has its start offset.
+            // The range's start offset comes from the preceding batch, so rescan from the start of the segment.
             valid = new Boundary(0, segment.baseOffset(), -1);
             offsetsChecksum = SegmentSummary.EMPTY;
             return false;
@@ -238,9 +245,10 @@ public final class SegmentVerification {
     }
 
     /**
-     * Whether a batch that the search has found is part of the corrupt one: the value of a record, or a misdirected
-     * write. Resuming there would make the rest look like a torn end. The corrupt batch only ends before its declared
-     * end if its length is the damage, which its checksum shows.
+     * Whether a batch found by the search actually lies inside the corrupt batch, as a record value or a misdirected
+     * write. Resuming there would make the rest of the file look like a torn write. The corrupt batch can be shorter
+     * than its declared length only if the length field itself is corrupt, in which case the CRC matches the shorter
+     * batch.
      */
     private boolean isInsideCorruptBatch(long position) {
         if (position >= corruptEndPosition) {
@@ -250,7 +258,7 @@ public final class SegmentVerification {
         return scan.next() == BatchScan.Step.BATCH && !scan.isCrcValidUpTo(position);
     }
 
-    /** Ends the damaged range at a position, if a valid batch, known damage or the end of the segment is there. */
+    /** Ends the corrupt range at a position if a valid batch, a known corrupt range or the segment end is there. */
     private boolean tryResumeAt(long position) {
         for (DamagedRange known : segment.damage().ranges()) {
             if (valid.position < known.startPosition() && known.startPosition() <= position) {
@@ -274,14 +282,15 @@ public final class SegmentVerification {
 
     private BatchScan scanFrom(long position) {
         if (!segment.damage().ranges().isEmpty()) {
-            // The scan passes over batches, even if they are repaired before it ends.
+            // The checksum would be incomplete: the scan skips corrupt batches, even if they are repaired before it
+            // ends.
             offsetsChecksum = SegmentSummary.UNKNOWN;
         }
         return context.scan().start(segment.file(), position, sizeBytes, BatchScan.SCAN_BYTES)
                 .skipping(segment.damage());
     }
 
-    /** Whether it has read the segment from its first batch on. */
+    /** Whether the verification started at the segment's first batch. */
     boolean isFromStart() {
         return fromStart;
     }
@@ -295,7 +304,7 @@ public final class SegmentVerification {
         return search == null ? valid.position : (int) search.position();
     }
 
-    /** Whether a damaged range has begun, and its end is not known yet. */
+    /** Whether the verification is searching for the end of a corrupt range. */
     boolean isSearching() {
         return search != null;
     }

@@ -16,9 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the set-aside bytes of a shard, and applies {@code seedlog.set.aside.max.bytes} to the {@link SetAsideFiles}
- * of each replica. A round visits the logs that have such files, or may have new ones. Rounds are frequent after a
- * repair, so that the files are compared before retention or compaction changes the log.
+ * Measures a shard's quarantined data and enforces {@code seedlog.set.aside.max.bytes} on each replica's
+ * {@link SetAsideFiles}. Each round visits the logs that have, or may have gained, quarantined files. Rounds run more
+ * often after a repair, so that the files are compared with the log before retention or compaction removes the
+ * re-fetched records.
  */
 public final class SetAsideCleaner {
 
@@ -43,7 +44,7 @@ public final class SetAsideCleaner {
      * Creates a cleaner that is not started yet.
      *
      * @param logs returns all logs of the shard
-     * @param logDirectories the paths of the log directories on the first shard; none on the others
+     * @param logDirectories the log directory paths on the first shard; an empty list on all other shards
      * @param maxBytes {@code seedlog.set.aside.max.bytes}
      */
     public SetAsideCleaner(ShardEnv env, Supplier<List<PartitionLog>> logs, List<String> logDirectories,
@@ -62,25 +63,25 @@ public final class SetAsideCleaner {
         timer.startIn(0);
     }
 
-    /** Stops for good. */
+    /** Stops the cleaner permanently. */
     public void stop() {
         running = false;
         directories.stop();
         timer.stop();
     }
 
-    /** A log has no damage any more, and may have new set-aside files. */
+    /** Called when a log has been repaired and may have new quarantined files. */
     public void onRepaired() {
         pauseNanos = MIN_PAUSE_NANOS;
         resume();
     }
 
-    /** The size of all set-aside files and directories, as last measured. */
+    /** The total size of all quarantined files and directories, as last measured. */
     public long sizeBytes() {
         return directories.sizeBytes() + files.values().stream().mapToLong(SetAsideFiles::sizeBytes).sum();
     }
 
-    /** Reports all set-aside bytes, and those that the limit applies to. */
+    /** Reports the total size of quarantined data, and the size of the re-fetched portion that the limit applies to. */
     public void report(MetricReport report) {
         report.gauge(MetricName.of("kafka.log", "LogManager", "SetAsideBytes"), sizeBytes());
         report.gauge(MetricName.of("kafka.log", "LogManager", "SetAsideRefetchedBytes"),

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the set-aside bytes that belong to no replica, once a minute: whole logs, and files of the metadata log if
- * it is in a log directory. A set-aside log is deleted only if the metadata records the deletion of its topic.
+ * Once a minute, measures the quarantined data that does not belong to a replica: entire quarantined logs, and
+ * quarantined metadata log files if the metadata log is stored in a log directory. A quarantined log is deleted only if
+ * the cluster metadata shows that its topic was deleted.
  */
 final class SetAsideDirectories {
 
@@ -62,7 +63,7 @@ final class SetAsideDirectories {
         return sizeBytes;
     }
 
-    /** Measures one directory in each turn, because a broker may have set thousands aside. */
+    /** Measures one directory per event loop iteration, because a broker may have quarantined thousands. */
     private void advance() {
         String directory = left.poll();
         if (directory == null) {
@@ -78,7 +79,10 @@ final class SetAsideDirectories {
         timer.startIn(left.isEmpty() ? INTERVAL_NANOS : 0);
     }
 
-    /** Returns whether it has deleted the directory. The topic id goes last, so the next round completes the work. */
+    /**
+     * Deletes a quarantined log if its topic was deleted, and returns whether it did. The topic id file is deleted
+     * last, so that the next round can finish an interrupted deletion.
+     */
     private boolean deleteWithTopic(String directory) {
         String idPath = directory + "/" + LogFileNames.PARTITION_METADATA;
         try {

@@ -18,11 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The set-aside files in a replica's directory. A file whose records the log has again is renamed to {@code
- * *.refetched-<hex>-stray} if it fits into the limit, and is deleted otherwise. All other files stay.
+ * Manages the quarantined files in a replica's partition directory. Once all records in a file have been re-fetched
+ * into the log, the file is renamed to {@code *.refetched-<hex>-stray} if it fits within the size limit, and deleted
+ * otherwise. All other quarantined files are kept.
  *
- * <p>Invariant: a file is deleted only in the turn in which its {@link RefetchCheck} ends. The name only counts a file
- * towards the limit. It is no proof, because the log may have lost the records since.
+ * <p>Invariant: a file is deleted only in the same event loop iteration in which its {@link RefetchCheck} succeeds. The
+ * {@code refetched} name only makes a file count toward the limit. It does not prove that deletion is safe, because the
+ * log may have lost the records again.
  */
 final class SetAsideFiles {
 
@@ -50,7 +52,7 @@ final class SetAsideFiles {
         this.onDiskDone = onDiskDone;
     }
 
-    /** A number that grows with each event that may set bytes aside. */
+    /** A counter that increases with every event that may quarantine data. */
     private long changes() {
         return log.truncations + log.repairEvents;
     }
@@ -60,7 +62,7 @@ final class SetAsideFiles {
         return !log.closed && log.context.health().isOnline();
     }
 
-    /** Whether the directory has set-aside files, or may have new ones. */
+    /** Whether the directory contains quarantined files, or may have gained some since the last round. */
     boolean needsRound() {
         return !sizes.isEmpty() || seenChanges != changes();
     }
@@ -80,13 +82,13 @@ final class SetAsideFiles {
         }
     }
 
-    /** Whether the current file waits for the disk. */
+    /** Whether the check of the current file is waiting for disk I/O. */
     boolean isBlocked() {
         RefetchCheck check = checks.get(leftInRound.peek());
         return check != null && check.isBlocked() && isUsable();
     }
 
-    /** Takes a step with the current file; false if the round has ended. */
+    /** Advances the check of the current file. Returns false when the round is over. */
     boolean advance(Supplier<UnsafeBuffer> buffer) {
         while (!leftInRound.isEmpty() && !needsCheck(leftInRound.peek())) {
             leftInRound.poll();
@@ -102,7 +104,7 @@ final class SetAsideFiles {
         try {
             result = check.advance(buffer);
         } catch (LogDirectoryOffline | CorruptFileException e) {
-            // The directory's listener knows, or the scrubber verifies the segment.
+            // Already handled: the failure listener was notified, or the segment was reported to the scrubber.
             checks.remove(name);
             return false;
         }

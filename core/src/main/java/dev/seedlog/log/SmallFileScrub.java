@@ -8,7 +8,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the topic id, leader epochs and inventory of a log with its memory, and writes those that differ. */
+/**
+ * Compares a log's metadata files (topic id, leader epoch checkpoint and segment inventory) with the in-memory state,
+ * and rewrites any file that differs.
+ */
 final class SmallFileScrub {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SmallFileScrub.class);
@@ -16,7 +19,7 @@ final class SmallFileScrub {
     private SmallFileScrub() {
     }
 
-    /** Does nothing while the log writes one of the files. */
+    /** Runs the check, unless a flush, metadata write or truncation is in progress. */
     static void run(LogStorage storage) {
         LogState log = storage.state;
         FlushTracker flushes = storage.flushes;

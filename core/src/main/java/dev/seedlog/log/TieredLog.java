@@ -9,8 +9,8 @@ import dev.seedlog.log.segment.Segment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition's log as clients see it: its {@link RemoteLog}, if it has one, followed by its local segments. The
- * {@link PartitionLog} itself knows only the local ones, so its log start offset is the first local offset.
+ * The client-facing view of a partition across both storage tiers: the {@link RemoteLog}, if any, followed by the local
+ * segments. {@link PartitionLog} covers only the local segments, so its log start offset is the local log start offset.
  */
 public final class TieredLog {
     private final PartitionLog local;
@@ -25,7 +25,7 @@ public final class TieredLog {
         return remote;
     }
 
-    /** Turns tiered storage on or, with null, off. */
+    /** Enables tiered storage, or disables it if the argument is null. */
     public void attach(@Nullable RemoteLog newRemote) {
         remote = newRemote;
     }
@@ -45,7 +45,7 @@ public final class TieredLog {
     }
 
     /**
-     * Advances the start for DeleteRecords. With tiered storage that takes effect in a later turn.
+     * Advances the log start offset for DeleteRecords. With tiered storage, the change is asynchronous.
      *
      * @param offset at most the high watermark
      */
@@ -99,7 +99,7 @@ public final class TieredLog {
         return (isLocal ? local.leaderEpochs() : epochs()).endOf(leaderEpoch, local.logEndOffset());
     }
 
-    /** Whether the local log has neither records nor a snapshot of the producers that wrote the earlier ones. */
+    /** Whether producer state must still be loaded, because the local log has no records and no producer snapshot. */
     public boolean lacksProducers() {
         return remote != null && local.segmentCount() == 1 && local.sizeBytes() == 0
                 && local.queuedEndOffset() == local.logEndOffset() && local.producers().size() == 0
@@ -107,9 +107,9 @@ public final class TieredLog {
     }
 
     /**
-     * Gives an empty local log the state of the producers at its end.
+     * Installs the producer state for the log end offset into an empty local log.
      *
-     * @param done called in a later turn, when the state is durable, before {@link PartitionLog.Listener#onAppendable}
+     * @param done called asynchronously once the state is durable, before {@link PartitionLog.Listener#onAppendable}
      */
     public void installProducers(ProducerSnapshot snapshot, Runnable done) {
         Invariant.check(local.sizeBytes() == 0 && snapshot.offset() == local.logEndOffset(), "log-installed-producers",

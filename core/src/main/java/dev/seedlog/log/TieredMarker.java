@@ -11,24 +11,25 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * The empty file with which a replica remembers that it has deleted records because an object store had them. If the
- * store lacks these records later, they are missing, and not expired.
+ * An empty marker file indicating that a replica deleted local records because they had been uploaded to the object
+ * store. If those records are later absent from the object store, the marker shows that they were lost rather than
+ * expired.
  *
- * <p>Turning tiering off voids the marker, also on a broker that is down. So its name ends with the leader epoch in
- * which that happened last, if it ever did.
+ * <p>Disabling tiered storage must invalidate the marker, even on a broker that is down at the time. The file name
+ * therefore ends with the leader epoch in which tiered storage was last disabled, if it ever was.
  */
 public final class TieredMarker {
     private TieredMarker() {
     }
 
-    /** The base offset of the first segment in a partition's directory, if that is readable and has the marker. */
+    /** The base offset of the first local segment; empty if the directory is unreadable or has no marker. */
     public static OptionalLong reliedOnBelow(Disk disk, String directory, int turnOffEpoch) {
         try {
             return !disk.exists(directory + "/" + name(turnOffEpoch)) ? OptionalLong.empty()
                     : names(disk, directory).filter(name -> name.endsWith(LogFileNames.LOG))
                             .mapToLong(LogFileNames::offsetOf).min();
         } catch (DiskException e) {
-            // The shard of the log takes its directory offline.
+            // The shard that owns the log is responsible for taking the directory offline.
             return OptionalLong.empty();
         }
     }

@@ -18,13 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets aside the records that a truncation removes, if they may have been committed. A follower does what its leader
- * says, but the leader may have lost records; then these files are the only copy.
+ * Quarantines truncated records that may have been committed. A follower always truncates to match the leader, but if
+ * the leader has lost records, the quarantined files are the only remaining copy.
  *
- * <p>Records below the high watermark were committed. Records from before the start of this process may have been,
- * because the checkpoint of high watermarks is some seconds old after a crash.
+ * <p>Records below the high watermark are known to be committed. Records that were already in the log at startup may be
+ * committed too, because the high watermark checkpoint can be several seconds out of date after a crash.
  *
- * <p>The segment in which the log continues is copied from the new end on. Later segments are only renamed.
+ * <p>For the segment that contains the new log end offset, the truncated tail is copied to a separate file. Later
+ * segments are simply renamed.
  */
 final class TruncatedRecords {
 
@@ -33,9 +34,9 @@ final class TruncatedRecords {
 
     private final LogState log;
     private final Timer sliceTimer;
-    /** The end of the records that were loaded at the start and have not been truncated since. */
+    /** The end offset of the records that were loaded at startup and have not been truncated since. */
     private long loadedEndOffset;
-    /** The first offset that the pending truncation sets aside, or {@link #NOTHING}. */
+    /** The first offset that the pending truncation quarantines, or {@link #NOTHING}. */
     private long fromOffset = NOTHING;
     private long flushedEndOffset = NOTHING;
     @LateInit
@@ -49,8 +50,9 @@ final class TruncatedRecords {
     }
 
     /**
-     * Decides whether the records from {@code offset} on are set aside. The log's offsets have not changed yet. A voter
-     * never truncates committed metadata, and the copy of a log has no records of its own.
+     * Decides whether to quarantine the records at or above {@code offset}. Must be called before the log's offsets
+     * change. Only partition replicas need this: a Raft voter never truncates committed metadata, and a future log only
+     * duplicates its source.
      */
     void onTruncating(long offset) {
         stop();
@@ -83,16 +85,16 @@ final class TruncatedRecords {
         }
     }
 
-    /** Whether the pending truncation sets records aside. */
+    /** Whether the pending truncation quarantines records. */
     boolean isPending() {
         return fromOffset != NOTHING;
     }
 
     /**
-     * Makes the records durable outside the segment in which the log continues. {@code done} is not called if another
-     * truncation begins before.
+     * Makes the records to be quarantined durable, copying them out of the segment that will be truncated. {@code done}
+     * is not called if another truncation starts first.
      *
-     * @param continued the segment whose file is truncated or replaced; null if the log continues in a new one
+     * @param continued the segment whose file is truncated or replaced; null if the log continues in a new segment
      */
     void flush(@Nullable Segment continued, DiskDone done) {
         ending = log.context.newStrayEnding(log.directory, "truncated");
@@ -107,9 +109,9 @@ final class TruncatedRecords {
     }
 
     /**
-     * Renames the segments with such records and takes them out of the log, the last one first.
+     * Quarantines entire segments by renaming them and removing them from the log, newest first.
      *
-     * @param continued as in {@link #flush}; it stays
+     * @param continued as in {@link #flush}; this segment stays in the log
      * @return the renamed segments
      */
     List<Segment> renameSegments(@Nullable Segment continued) {

@@ -4,20 +4,23 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The pending writes of a shard's logs in one log directory. Each log writes once, at the end of the turn. */
+/**
+ * Collects the pending writes of a shard's logs in one log directory, so that each log performs a single write at the
+ * end of the event loop iteration (turn).
+ */
 public final class TurnWrites {
 
     private final List<Runnable> pending = new ArrayList<>();
     private final List<Runnable> writing = new ArrayList<>();
 
-    /** Runs {@code write} at the end of the turn. */
+    /** Schedules {@code write} for the end of the event loop iteration. */
     void add(Runnable write) {
         pending.add(write);
     }
 
     /**
-     * Writes the queued batches of the turn. If a log's directory fails, the log drops its queue, and the directory's
-     * listener is notified. The other logs are still written.
+     * Writes all batches queued in this iteration. If a write fails, that log drops its queue and the log directory's
+     * failure listener is notified. The remaining logs are still processed.
      */
     public void writeAll() {
         if (pending.isEmpty()) {
@@ -38,7 +41,7 @@ public final class TurnWrites {
         try {
             write.run();
         } catch (LogDirectoryOffline e) {
-            // The log has dropped its queue, and the directory's listener knows.
+            // The log has dropped its queue, and the failure listener has been notified.
         }
     }
 }

@@ -1,20 +1,23 @@
 /**
- * The log of a partition, in Kafka's file formats: Kafka opens what Seedlog wrote, and the reverse.
+ * Stores partition logs in Kafka's on-disk format, so that Kafka and Seedlog can open each other's logs.
  *
- * <p>Begin with {@link dev.seedlog.log.PartitionLog}. The packages below this one, each using only those before it:
+ * <p>Start reading at {@link dev.seedlog.log.PartitionLog}. The packages are layered, and each depends only on the
+ * packages listed before it:
+ *
  * <ul>
- * <li>{@code config}, {@code append}, {@code file}: settings, results of appends, small files and their names
- * <li>{@code segment}: segments and their indexes
- * <li>{@code producer}: idempotent producers and transactions
- * <li>this package: appends, reads, flushes, truncation and retention of one log; finding and repairing its damage
- * <li>{@code recovery} loads a log, {@code compaction} compacts it
- * <li>{@code directory}: log directories with their checkpoints and locks
+ *   <li>{@code config}, {@code append}, {@code file}: settings, append results, metadata files and file names
+ *   <li>{@code segment}: segments and their indexes
+ *   <li>{@code producer}: idempotent producer and transaction state
+ *   <li>this package: appends, reads, flushing, truncation, retention, and corruption detection and repair for one log
+ *   <li>{@code recovery}, {@code compaction}: log loading and log compaction
+ *   <li>{@code directory}: log directories, including their checkpoints and locks
  * </ul>
  *
- * <p>Only this package sees the state of a log. Recovery returns a {@link dev.seedlog.log.RecoveredState}, and
+ * <p>A log's mutable state is private to this package. Recovery returns a {@link dev.seedlog.log.RecoveredState}, and
  * compaction works through a {@link dev.seedlog.log.CompactableLog}.
  *
- * <p>No call blocks on the disk's flushes. Work that takes several steps is a state and an {@code advance()} method.
+ * <p>Each log belongs to one shard, a single-threaded event loop, so no method blocks on an fsync. Long operations are
+ * state machines with an {@code advance()} method that performs a bounded slice of work per call.
  */
 @NullMarked
 package dev.seedlog.log;

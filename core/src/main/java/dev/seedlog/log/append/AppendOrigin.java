@@ -1,11 +1,13 @@
 package dev.seedlog.log.append;
 
-/** The origin of a batch, which decides how its producer is checked. */
+/** The source of an appended batch, which determines how it is validated against the producer state. */
 public enum AppendOrigin {
     /** A client's produce request: epoch, sequence and duplicates are checked. */
     CLIENT,
-    /** A coordinator of this node: the epoch is checked. */
+    /** A coordinator on this node: the producer epoch is checked. */
     COORDINATOR,
-    /** The leader, which has checked the batch, or this log in recovery: nothing is checked. */
+    /**
+     * Replication from the leader, or replay during recovery: the batch was already validated, so nothing is checked.
+     */
     REPLICATION
 }

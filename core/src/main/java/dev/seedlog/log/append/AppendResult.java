@@ -1,13 +1,13 @@
 package dev.seedlog.log.append;
 
 /**
- * The result of an append. The batches are in the log only after the write at the end of the turn; if that write fails,
- * all results of the turn are void.
+ * The result of an append. The batches become part of the log only when they are written at the end of the event loop
+ * iteration. If that write fails, all append results from the iteration are invalid.
  *
- * @param status appended, or the reason why not
+ * @param status whether the batches were accepted, or why they were rejected
  * @param baseOffset the first record's offset, or -1
  * @param lastOffset the last record's offset, or -1
- * @param timestampMs the largest timestamp of the batches; for a duplicate, that of the first attempt
+ * @param timestampMs the largest timestamp in the batches; for a duplicate, the timestamp of the original append
  */
 public record AppendResult(AppendStatus status, long baseOffset, long lastOffset, long timestampMs) {
 

@@ -1,10 +1,10 @@
 package dev.seedlog.log.append;
 
-/** The outcome of an append, with its error code in the protocol. */
+/** The outcome of an append, with the corresponding Kafka protocol error code. */
 public enum AppendStatus {
-    /** The batch is queued, and in the log after the turn's write. */
+    /** The batch is queued and will be written at the end of the event loop iteration. */
     APPENDED(0),
-    /** The log already has the batch. The response is that of the first attempt, without an error. */
+    /** The batch is already in the log. The producer receives the result of the original append, with no error. */
     DUPLICATE(0),
     /** A sequence number is missing, or the batch is a duplicate that is too old to be remembered. */
     OUT_OF_ORDER_SEQUENCE_NUMBER(45),

@@ -22,33 +22,40 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Filters a batch for compaction. The result is the whole batch, a new batch with some of its records, its header
- * alone, or nothing. Offsets do not change.
+ * Decides what compaction retains from a batch: the unchanged batch, a rewritten batch with fewer records, only the
+ * batch header, or nothing. Record offsets never change.
  *
- * <p>A record is kept if no newer record has its key. A tombstone is also kept until {@code delete.retention.ms} after
- * the first compaction that saw it, for slow readers. Its batch has that time (KIP-534), and so has the batch of a
- * transaction marker without remaining records. The headers of a producer's last batches are kept, because their
- * sequences identify duplicates. The header of the last batch in the range is kept, because it marks the range's end.
- * The header of each leader epoch's first batch is kept, because replicas derive their epochs from the batches.
+ * <p>A record is retained unless a newer record has the same key. So that slow consumers see deletions, a tombstone is
+ * retained until {@code delete.retention.ms} after the first compaction that processed it. This deadline is stored in
+ * the batch as the delete horizon (KIP-534). A transaction marker also gets a delete horizon once no records of its
+ * transaction remain.
+ *
+ * <p>The header of an emptied batch is retained in three cases:
+ *
+ * <ul>
+ *   <li>It is one of a producer's most recent batches, whose sequence numbers are needed to detect duplicates.
+ *   <li>It is the last batch in the compacted range, and so marks the range's end offset.
+ *   <li>It is the first batch of a leader epoch, which replicas need to build their leader epoch caches.
+ * </ul>
  */
 final class BatchFilter {
 
-    /** The batch needs another slice of work. */
+    /** Returned by {@link #filter} when the batch needs another call to finish. */
     static final BufferSlice UNFINISHED = BufferSlice.of(new byte[1]);
 
     /**
-     * A rewritten batch may have twice its size, or this size. A producer can choose a compression that makes the batch
-     * a hundred times smaller than ours does.
+     * A rewritten batch may grow to this size or to twice its original size, whichever is larger. A limit is needed
+     * because the producer's compression may have been a hundred times more effective than ours.
      */
     private static final int MIN_ALLOWED_BYTES = 16 * 1024 * 1024;
 
-    /** The work on the current batch. */
+    /** The processing phase of the current batch. */
     private enum Step {
         /** There is no current batch. */
         NONE,
-        /** Finds the records that stay. */
+        /** Determining which records to retain. */
         LOOKING,
-        /** Copies them. */
+        /** Copying the retained records into a new batch. */
         REWRITING
     }
 
@@ -70,7 +77,7 @@ final class BatchFilter {
     private long deleteRetentionMs;
     private int previousLeaderEpoch;
 
-    /** The indexes of the records that stay. */
+    /** The indexes of the retained records within the batch. */
     private final BitSet kept = new BitSet();
     private boolean tombstoneKept;
     private Step step = Step.NONE;
@@ -87,7 +94,7 @@ final class BatchFilter {
     }
 
     /**
-     * Starts with a log.
+     * Prepares to filter the batches of a log.
      *
      * @param mappedEnd records from this offset on are not in the map, and are kept
      * @param rangeEnd the end of the whole compaction
@@ -123,10 +130,11 @@ final class BatchFilter {
     }
 
     /**
-     * Does a slice of the work for the next batch of the log. The result is valid until the next call.
+     * Performs a bounded amount of filtering work on the next batch. The result is valid until the next call.
      *
      * @param discarded whether the batch belongs to an aborted transaction, or is a marker without remaining records
-     * @return null if nothing is left; {@link #UNFINISHED} if the next call must have the same arguments
+     * @return the retained batch, null if nothing is retained, or {@link #UNFINISHED} if the call must be repeated with
+     *     the same arguments
      * @throws dev.seedlog.record.BadBatchException if the records cannot be read, or grow too much
      */
     @Nullable BufferSlice filter(RecordBatch batch, boolean discarded) {
@@ -151,7 +159,7 @@ final class BatchFilter {
         return rewrite(batch, untilWork);
     }
 
-    /** The work for all batches so far. */
+    /** The total work performed so far, across all batches. */
     long work() {
         return work;
     }
@@ -201,7 +209,7 @@ final class BatchFilter {
             return true;
         }
         if (!reader.hasKey()) {
-            // The record is from before the topic was compacted. Nothing else could ever remove it.
+            // A keyless record predates enabling compaction on the topic. Nothing else could ever remove it.
             return false;
         }
         long newest = keys.offsetOf(hash);
@@ -231,7 +239,10 @@ final class BatchFilter {
         return new BufferSlice(header, 0, RecordBatch.HEADER_SIZE_BYTES);
     }
 
-    /** This header stays forever, so it must not revive an expired producer, or a transaction without its marker. */
+    /**
+     * Returns the header without its producer fields. The header is retained forever, so it must not resurrect an
+     * expired producer or reopen a transaction whose marker has been removed.
+     */
     private BufferSlice headerWithoutProducerOf(RecordBatch batch) {
         BufferSlice empty = headerOf(batch);
         mutable.removeProducer();

@@ -13,7 +13,7 @@ import java.util.List;
  * @param endOffset the end of the range, where a segment begins
  * @param cleanBytes the size of the part that was compacted before
  * @param dirtyBytes the size of the part that can be compacted now
- * @param overdueMs for how long a record has waited beyond {@code max.compaction.lag.ms}; 0 if none has
+ * @param overdueMs how far the oldest dirty record is past {@code max.compaction.lag.ms}; 0 if no record is overdue
  */
 record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, long dirtyBytes, long overdueMs) {
 
@@ -50,7 +50,7 @@ record CleanableRange(long firstDirtyOffset, long endOffset, long cleanBytes, lo
             clean += segment.baseOffset() < firstDirty ? segment.sizeBytes() : 0;
             dirty += number >= firstDirtySegment ? segment.sizeBytes() : 0;
         }
-        // Older records than max.compaction.lag.ms (log.cleaner.max.compaction.lag.ms) are overdue.
+        // Records older than max.compaction.lag.ms (log.cleaner.max.compaction.lag.ms) are overdue.
         long oldestAllowedMs = nowMs - Math.max(0, config.maxLagMs());
         return new CleanableRange(firstDirty, Math.max(firstDirty, endOffset), clean, dirty,
                 oldestDirtyMs < oldestAllowedMs ? oldestAllowedMs - oldestDirtyMs : 0);

@@ -7,7 +7,7 @@ import dev.seedlog.record.BatchError;
 import dev.seedlog.record.RecordBatch;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes the remaining batches of a compaction to a new segment, through a buffer. */
+/** A buffered writer that appends the batches retained by compaction to a new segment. */
 final class CleanedSegment {
 
     private static final int BUFFER_BYTES = 64 * 1_024;

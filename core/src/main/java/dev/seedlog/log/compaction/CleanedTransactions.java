@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Tracks the transactions of a log's batches, which must come in the order of the log. Records of aborted transactions
- * are discarded. A marker is discarded if its transaction has no records left before it.
+ * Tracks transactions during compaction to decide which transactional batches can be discarded. Records from aborted
+ * transactions are discarded, and a transaction marker can be discarded once no records of its transaction remain.
+ * Batches must be passed in log order.
  */
 final class CleanedTransactions {
 

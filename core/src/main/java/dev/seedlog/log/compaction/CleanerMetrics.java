@@ -7,8 +7,8 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
 
 /**
- * The metrics of a log cleaner. Like Kafka's, most of them describe the last completed compaction. Of several shards,
- * the highest value is reported.
+ * Log cleaner metrics. As in Kafka, most of them describe the last completed compaction. Each shard has its own
+ * cleaner, and the maximum across shards is reported.
  */
 final class CleanerMetrics {
 
@@ -40,14 +40,14 @@ final class CleanerMetrics {
         this.lookNanos = clock.nanoTime();
     }
 
-    /** The cleaner looks for a log to compact. */
+    /** Called when the cleaner starts searching for a log to compact. */
     void look() {
         lookNanos = clock.nanoTime();
         dirtiestRatio = 0;
         overdueMs = 0;
     }
 
-    /** A log that can be compacted. */
+    /** Called for each cleanable log that the search considers. */
     void seen(CleanableRange range) {
         dirtiestRatio = Math.max(dirtiestRatio, range.ratio());
         overdueMs = Math.max(overdueMs, range.dirtyBytes() == 0 ? 0 : range.overdueMs());
@@ -61,22 +61,22 @@ final class CleanerMetrics {
         mapUtilization = 0;
     }
 
-    /** All keys are in the map. */
+    /** Records the key map utilization once the map has been built. */
     void mapped(long usedBytes, long limitBytes) {
         mapUtilization = (double) usedBytes / Math.max(1, limitBytes);
     }
 
-    /** Records were read to be copied. */
+    /** Counts bytes read during the copy phase. */
     void read(long bytes) {
         readBytes += bytes;
     }
 
-    /** Records were copied. */
+    /** Counts bytes written during the copy phase. */
     void written(long bytes) {
         writtenBytes += bytes;
     }
 
-    /** Counts what {@code log.cleaner.io.max.bytes.per.second} limits. */
+    /** Counts the bytes that are subject to {@code log.cleaner.io.max.bytes.per.second}. */
     void worked(long bytes) {
         throttled.mark(bytes);
     }

@@ -6,8 +6,9 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * The 128-bit variant of SipHash-2-4, a keyed hash by Aumasson and Bernstein. Collisions cannot be constructed without
- * the secret and do not happen by chance, so a hash can stand for its key.
+ * Hashes record keys for compaction with the 128-bit variant of SipHash-2-4, a keyed hash by Aumasson and Bernstein.
+ * Collisions cannot be constructed without the secret, and accidental collisions are negligible, so the key map can
+ * store hashes instead of keys.
  */
 final class KeyHash implements ByteSink {
 
@@ -37,9 +38,9 @@ final class KeyHash implements ByteSink {
     }
 
     /**
-     * Reads the next piece of a batch that has one, and hashes what belongs to a key.
+     * Reads the next piece of the batch and hashes any key bytes in it. The reader must have data remaining.
      *
-     * @return whether a record is complete; then the result is {@link #low()} and {@link #high()}
+     * @return whether the record is complete, in which case {@link #low()} and {@link #high()} hold the hash
      */
     boolean hashPiece(RecordReader reader) {
         if (!reader.isInRecord()) {
@@ -52,12 +53,12 @@ final class KeyHash implements ByteSink {
         return isComplete;
     }
 
-    /** The work for the records of a batch so far. To hash and look up keys costs more than to read them. */
+    /** The work spent on the batch so far, weighted because hashing and looking up keys costs more than reading. */
     static long work(RecordReader reader) {
         return WORK_FACTOR * reader.work();
     }
 
-    /** Starts a key, whose bytes follow in pieces. */
+    /** Starts hashing a new key, whose bytes may arrive in several pieces. */
     void begin() {
         v0 = FIRST ^ secretLow;
         v1 = SECOND ^ secretHigh ^ LONG_OUTPUT;
@@ -86,7 +87,7 @@ final class KeyHash implements ByteSink {
         }
     }
 
-    /** Ends the key. */
+    /** Finalizes the hash of the current key. */
     void finish() {
         absorb(tail | (long) totalBytes << 56);
         v2 ^= LONG_OUTPUT;
@@ -122,12 +123,12 @@ final class KeyHash implements ByteSink {
         v2 = Long.rotateLeft(v2, 32);
     }
 
-    /** The first half. */
+    /** The first 64 bits of the hash. */
     long low() {
         return low;
     }
 
-    /** The second half. */
+    /** The second 64 bits of the hash. */
     long high() {
         return high;
     }

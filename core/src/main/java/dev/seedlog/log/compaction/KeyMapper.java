@@ -5,10 +5,13 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordBatch;
 import dev.seedlog.record.RecordReader;
 
-/** Maps each key in the dirty part of a log to its newest offset, in slices. It serves one compaction at a time. */
+/**
+ * Incrementally builds the compaction key map, which maps each key in the dirty part of a log to its latest offset. An
+ * instance serves one compaction at a time.
+ */
 final class KeyMapper {
 
-    /** The result of {@link #mapSlice} if the map has no room for a key. */
+    /** Returned by {@link #mapSlice} when the key map is full. */
     static final long FULL = -1;
 
     private final RecordReader reader;

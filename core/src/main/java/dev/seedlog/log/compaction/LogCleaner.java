@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the logs of a shard that have {@code cleanup.policy=compact}, one at a time. It chooses the log with the
- * highest dirty ratio, if that exceeds {@code min.cleanable.dirty.ratio} or {@code max.compaction.lag.ms} has passed.
+ * Compacts a shard's logs that have {@code cleanup.policy=compact}, one log at a time. A log is eligible if its dirty
+ * ratio exceeds {@code min.cleanable.dirty.ratio} or it has dirty records older than {@code max.compaction.lag.ms}. The
+ * cleaner picks the eligible log with the highest dirty ratio.
  */
 public final class LogCleaner {
 
@@ -44,7 +45,9 @@ public final class LogCleaner {
     private final CleanerMetrics metrics;
     /** The logs that cannot be compacted, with the size of their dirty part. */
     private final Map<PartitionLog, Long> uncleanable = new LinkedHashMap<>();
-    /** The logs whose compaction was abandoned. A large one without room must not keep the others waiting. */
+    /**
+     * Logs whose compaction was aborted. They go last, so that a log too large for the free space cannot starve others.
+     */
     private final Set<PartitionLog> postponed = new LinkedHashSet<>();
     private CleanerConfig settings;
     private @Nullable LogCompaction current;
@@ -78,13 +81,13 @@ public final class LogCleaner {
         rest();
     }
 
-    /** Stops the cleaner. The next start removes or completes unfinished files. */
+    /** Stops the cleaner. At the next startup, recovery deletes unfinished files or completes the segment swap. */
     public void stop() {
         stopped = true;
         timer.stop();
     }
 
-    /** Changes the settings, for the next steps. */
+    /** Updates the settings, which take effect from the next step. */
     public void settings(CleanerConfig settings) {
         boolean other = !settings.equals(this.settings);
         this.settings = settings;
@@ -93,7 +96,7 @@ public final class LogCleaner {
         }
     }
 
-    /** Compacts a log again after its damage was repaired. */
+    /** Makes a log eligible for compaction again after its corruption has been repaired. */
     public void onRepaired(PartitionLog log) {
         uncleanable.remove(log);
     }
@@ -158,7 +161,7 @@ public final class LogCleaner {
         }
     }
 
-    /** Starts with the log that has the highest dirty ratio; false if none has to be compacted. */
+    /** Starts compacting the eligible log with the highest dirty ratio. Returns false if no log is eligible. */
     private boolean choose() {
         // log.cleaner.enable=false stops all compaction.
         if (!settings.enabled()) {
@@ -237,12 +240,12 @@ public final class LogCleaner {
         }
     }
 
-    /** The compaction, while one runs. */
+    /** The current compaction. Call only while a compaction is in progress. */
     private LogCompaction requireCurrent() {
         return requireNonNull(current);
     }
 
-    /** The log, while its compaction runs. */
+    /** The log being compacted. Call only while a compaction is in progress. */
     private PartitionLog requireCurrentLog() {
         return requireNonNull(currentLog);
     }

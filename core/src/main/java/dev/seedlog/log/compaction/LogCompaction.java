@@ -25,9 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts one log, in slices that are short enough for a turn. First it maps each key of the dirty records to its
- * newest offset, as far as the memory allows. Then it copies all segments up to there without the superseded records,
- * merges small ones, and swaps them in.
+ * Performs one compaction run on a log. Compaction runs on the same event loop as client requests, so each call to
+ * {@link #advance} does a bounded amount of work, and can pause in the middle of a batch.
+ *
+ * <p>The first pass maps each key in the dirty range to its latest offset, stopping early if the key map fills up. The
+ * second pass copies all segments up to the last mapped offset and omits superseded records. Consecutive small segments
+ * are grouped into one output segment, which replaces them through a {@link SegmentSwap}. Finally, the cleaner
+ * checkpoint is updated.
+ *
+ * <p>The active segment is never compacted, and retention deletes no segments during the run. Batches are verified as
+ * they are read, so that a corrupt key cannot cause valid records to be removed.
  */
 final class LogCompaction implements OngoingCompaction {
 
@@ -62,26 +69,34 @@ final class LogCompaction implements OngoingCompaction {
     private final BatchChunks chunks = new BatchChunks();
     private final CleanableRange range;
     private final List<Segment> segments = new ArrayList<>();
+    /** The segment groups that remain to be copied. Each group becomes one segment. */
     private final List<List<Segment>> groups = new ArrayList<>();
     private CleanedTransactions transactions = new CleanedTransactions(aborted -> {});
     private State state = State.MAPPING;
+    /** The index of the current segment: in {@link #segments} while mapping, in {@link #group} while copying. */
     private int segmentNumber;
+    /** The read position in the current segment. */
     private int position;
-    /** Checks the batches of the current segment; null before its first one. */
+    /** Validates the batches of the current segment; null until reading of the segment starts. */
     private @Nullable BatchSequence sequence;
-    /** The batches at {@link #position} while they take several turns; otherwise null. */
+    /** The batches loaded from {@link #position}, kept across event loop iterations until processed; otherwise null. */
     private @Nullable BatchCursor chunk;
     /** Whether the current batch of the chunk is not finished. */
     private boolean isInBatch;
+    /** Whether the current batch is aborted data or an obsolete transaction marker. */
     private boolean isDiscarded;
+    /** The segment that was last prefetched, up to position {@link #warmEnd}. */
     private @Nullable Segment warmSegment;
     private int warmEnd;
     private boolean prefetching;
+    /** The offset below which all dirty keys are in the key map. */
     private long mappedEndOffset;
     @LateInit
+    /** The segments currently being copied into {@link #output}. */
     private List<Segment> group;
     private @Nullable CleanedSegment output;
     private @Nullable SegmentSwap swap;
+    /** Whether to abort once the current swap, which is already committed, has completed. */
     private boolean abandoning;
     private @Nullable RuntimeException failure;
     private long workedBytes;
@@ -109,9 +124,10 @@ final class LogCompaction implements OngoingCompaction {
     }
 
     /**
-     * Does a limited part of the work, or nothing while it waits for the disk.
+     * Performs a bounded amount of work, or nothing while waiting for the disk.
      *
-     * @return whether it can continue at once; if not, it has ended, or {@link #wake} will be called
+     * @return whether to call again immediately. If false, the compaction has ended, {@link #wake} will be called, or
+     *     {@link #needsPolling} is true
      */
     boolean advance() {
         try {
@@ -158,7 +174,7 @@ final class LogCompaction implements OngoingCompaction {
         Segment segment = segments.get(segmentNumber);
         if (sequence == null) {
             begin(segment);
-            // Mapping begins at the first dirty offset, so markers before it do not end anything here.
+            // Mapping starts at the first dirty offset, so ignore transactions that ended before it.
             long from = Math.max(segment.baseOffset(), range.firstDirtyOffset());
             transactions.add(log.abortedTransactions(from, endOf(segmentNumber)));
         }
@@ -206,7 +222,7 @@ final class LogCompaction implements OngoingCompaction {
             return false;
         }
         if (chunk.next() == BatchCursor.Step.BATCH) {
-            // A damaged key would supersede the records of another key.
+            // A corrupt key could supersede the records of a different key.
             if (!chunk.batch().isCrcValid()) {
                 throw new CorruptFileException(segment.file().path(), "the checksum of " + chunk.batch() + " is wrong");
             }
@@ -256,7 +272,7 @@ final class LogCompaction implements OngoingCompaction {
         return number + 1 < segments.size() ? segments.get(number + 1).baseOffset() : range.endOffset();
     }
 
-    /** Adds the next keys of a batch to the map, and returns the work for that. A full map ends the mapping. */
+    /** Adds the batch's next keys to the map, and returns the work performed. Mapping ends if the map is full. */
     private long mapSlice(RecordBatch batch) {
         if (batch.nextOffset() <= range.firstDirtyOffset()) {
             return batch.sizeBytes();
@@ -424,7 +440,7 @@ final class LogCompaction implements OngoingCompaction {
         }
     }
 
-    /** Abandons the compaction. A swap that is past its commit still completes. */
+    /** Aborts the compaction. A segment swap that has already been committed still completes. */
     @Override
     public void abandon() {
         if (swap != null && !swap.isUndecided()) {
@@ -449,8 +465,8 @@ final class LogCompaction implements OngoingCompaction {
     }
 
     /**
-     * Stops when the log closes. The next start of the log removes unfinished files, or completes the swap of finished
-     * ones.
+     * Stops the compaction when the log closes. When the log is next loaded, recovery deletes unfinished files or
+     * completes the segment swap.
      */
     @Override
     public void stop() {
@@ -476,7 +492,7 @@ final class LogCompaction implements OngoingCompaction {
         return state == State.DONE || state == State.ABANDONED || state == State.STOPPED;
     }
 
-    /** Whether it waits for memory or a truncation, which do not call back. */
+    /** Whether the compaction is waiting for memory or for a truncation, neither of which triggers a callback. */
     boolean needsPolling() {
         return (state == State.MAPPING || state == State.COPYING) && !prefetching
                 || state == State.SWAPPING && requireNonNull(swap).waitsForTruncation();
