@@ -71,7 +71,7 @@ public final class LogCopy {
      * Copies the next batches.
      *
      * @return the number of bytes; 0 if everything is copied, or if a disk operation has to complete first
-     * @throws CorruptFileException if the log is damaged there
+     * @throws CorruptFileException if the source log is corrupt
      * @throws LogDirectoryOffline if one of the two directories fails
      */
     public int advance() {

@@ -64,7 +64,7 @@ final class OrderedOffsets {
         return recoveryPoint;
     }
 
-    /** Records below this offset survive a power cut. */
+    /** Records below this offset survive a power failure. */
     long flushedEnd() {
         return flushedEnd;
     }

@@ -299,7 +299,7 @@ public final class PartitionLog {
     }
 
     /**
-     * Applies retention by time and size. The log start advances at once, and the files are deleted later.
+     * Applies retention by time and size. The log start offset advances immediately, and files are deleted later.
      *
      * @return the number of segments that will be deleted
      */

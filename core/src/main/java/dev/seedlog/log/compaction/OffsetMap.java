@@ -6,14 +6,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest offset of each key, in a limited amount of off-heap memory. A key of any size takes 24 bytes, for its hash
- * and offset. Memory is allocated in pages when keys are added. A full map rejects new keys, but stays valid.
+ * The compaction key map: a bounded, off-heap hash table from each record key to its latest offset. Only the key's hash
+ * is stored, so an entry takes 24 bytes regardless of key size. Memory is allocated in pages as keys are added. A full
+ * map rejects new keys but remains usable.
  */
 final class OffsetMap {
 
-    /** Stands for the offset of an unknown key. */
+    /** Returned for a key that is not in the map. */
     static final long NONE = -1;
-    /** The memory for a key. */
+    /** The size of one entry: a 16-byte hash and an 8-byte offset. */
     static final int SLOT_BYTES = 24;
 
     private static final int SLOTS_IN_PAGE = 4_096;
@@ -37,8 +38,8 @@ final class OffsetMap {
     /**
      * Clears the map, and prepares it for {@code expectedKeys}, as far as the memory allows.
      *
-     * @param limitBytes the limit of memory
-     * @param loadFactor the part of the slots that may be used
+     * @param limitBytes the maximum amount of memory to use
+     * @param loadFactor the fraction of slots that may be occupied
      */
     void begin(long expectedKeys, long limitBytes, double loadFactor) {
         long max = Math.min((long) Integer.MAX_VALUE, Math.max(MIN_SLOTS, limitBytes / SLOT_BYTES));
@@ -58,7 +59,7 @@ final class OffsetMap {
     }
 
     /**
-     * Stores the offset of a key. It must be larger than all offsets before.
+     * Stores a key's offset, which must be greater than all previously stored offsets.
      *
      * @return false if the key is new and the map is full
      */
@@ -78,7 +79,7 @@ final class OffsetMap {
             page.putLong(at, hash.low());
             page.putLong(at + HIGH_AT, hash.high());
         }
-        // New memory has zeros, so zero stands for a free slot.
+        // Store offset + 1, because new pages are zeroed and zero marks a free slot.
         page.putLong(at + OFFSET_AT, offset + 1);
         return true;
     }

@@ -13,23 +13,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces segments by the compacted one. After a crash the log has either the old segments or the new one. The
- * directory is flushed between the steps, so that a power cut cannot undo a step and keep a later one. The file
- * suffixes are Kafka's: Kafka and Seedlog complete each other's swaps.
+ * Replaces a group of segments with their compacted segment, so that after a crash the log contains either the old
+ * segments or the new segment. The swap is a sequence of renames. The directory is flushed after each step, so that a
+ * power failure cannot undo one step while keeping a later step. The file suffixes match Kafka's, so either broker can
+ * complete a swap that the other started.
  */
 final class SegmentSwap {
 
-    /** Each state names the files that are being flushed, and leads to the next. */
+    /** The steps of the swap, in order. Each state waits for a flush before moving to the next. */
     enum State {
-        /** The compacted files, named {@code .cleaned}: after a crash, recovery deletes them. */
+        /** Flushing the {@code .cleaned} files. After a crash, recovery deletes them. */
         FLUSHING,
-        /** Their names with {@code .swap}: once these are durable, recovery completes the swap. */
+        /** Flushing the renames to {@code .swap}. Once they are durable, recovery would complete the swap. */
         COMMITTING,
-        /** The {@code .deleted} names of the replaced files. Readers see the compacted segment. */
+        /** Flushing the renames of the old files to {@code .deleted}. Readers now see the compacted segment. */
         RETIRING,
-        /** The final name of the compacted batches. */
+        /** Flushing the rename of the compacted log file to its final name. */
         NAMING_BATCHES,
-        /** The final names of their indexes. */
+        /** Flushing the renames of the index files to their final names. */
         NAMING_INDEXES,
         /** The swap is complete. */
         DONE
@@ -47,7 +48,7 @@ final class SegmentSwap {
 
     /**
      * @param endOffset the end of the compacted range
-     * @param onFlushed called in a later turn, whenever {@link #advance} can continue
+     * @param onFlushed called asynchronously whenever {@link #advance} can continue
      */
     SegmentSwap(CompactableLog log, List<Segment> replaced, Segment cleaned, long endOffset, Runnable onFlushed) {
         this.log = log;
@@ -58,11 +59,11 @@ final class SegmentSwap {
     }
 
     /**
-     * Starts the swap. The compacted segment is written and sealed.
+     * Starts the swap. The compacted segment must already be written and sealed.
      *
-     * @param first whether it is the first segment of this compaction. Then the current recovery point must become
-     *     durable before offsets are missing: above the recovery point, recovery treats missing offsets as a segment
-     *     that a power failure has removed
+     * @param first whether this is the first swap of the compaction run. If so, the recovery point is checkpointed
+     *     before any offset gaps appear, because recovery interprets a gap above the recovery point as a segment lost
+     *     in a power failure
      */
     void begin(boolean first) {
         List<DiskFile> files = new ArrayList<>(4);
@@ -96,9 +97,9 @@ final class SegmentSwap {
     }
 
     /**
-     * Takes the next step if the last one is durable.
+     * Performs the next step if the previous step is durable.
      *
-     * @return whether it did; if not, {@code onFlushed} will be called, or a truncation must end first
+     * @return whether a step was performed; if not, {@code onFlushed} will be called, or a truncation must finish first
      */
     boolean advance() {
         if (flushing > 0) {
@@ -160,7 +161,9 @@ final class SegmentSwap {
         return state == State.DONE;
     }
 
-    /** Whether it waits for a truncation, which does not call back. */
+    /**
+     * Whether the swap is waiting for a truncation to finish. There is no callback for that, so the caller must poll.
+     */
     boolean waitsForTruncation() {
         return flushing == 0 && state == State.COMMITTING;
     }

@@ -3,8 +3,8 @@ package dev.seedlog.log.config;
 import java.util.function.Consumer;
 
 /**
- * The topic configuration that concerns the log, with Kafka's defaults. Immutable: each {@code with} method returns a
- * changed copy.
+ * The topic-level settings that apply to a log, with Kafka's defaults. Instances are immutable; each {@code with}
+ * method returns a modified copy.
  */
 public final class LogConfig implements Cloneable {
 
@@ -48,7 +48,7 @@ public final class LogConfig implements Cloneable {
         return segmentBytes;
     }
 
-    /** With another {@link #segmentBytes()}. */
+    /** Returns a copy with the given {@link #segmentBytes()}. */
     public LogConfig withSegmentBytes(int bytes) {
         return with(copy -> copy.segmentBytes = bytes);
     }
@@ -61,27 +61,27 @@ public final class LogConfig implements Cloneable {
         return compacts ? Math.min(segmentMs, compaction.maxLagMs()) : segmentMs;
     }
 
-    /** With another {@link #segmentMs()}. */
+    /** Returns a copy with the given {@link #segmentMs()}. */
     public LogConfig withSegmentMs(long milliseconds) {
         return with(copy -> copy.segmentMs = milliseconds);
     }
 
-    /** {@code segment.jitter.ms}: each segment subtracts a random time up to this from {@link #segmentMs()}. */
+    /** {@code segment.jitter.ms}: the maximum random jitter subtracted from {@link #segmentMs()} for each segment. */
     public long segmentJitterMs() {
         return segmentJitterMs;
     }
 
-    /** With another {@link #segmentJitterMs()}. */
+    /** Returns a copy with the given {@link #segmentJitterMs()}. */
     public LogConfig withSegmentJitterMs(long milliseconds) {
         return with(copy -> copy.segmentJitterMs = milliseconds);
     }
 
-    /** {@code segment.index.bytes}: the largest size of an index. A segment rolls when one is full. */
+    /** {@code segment.index.bytes}: the maximum size of an index. A segment rolls when an index is full. */
     public int segmentIndexBytes() {
         return segmentIndexBytes;
     }
 
-    /** With another {@link #segmentIndexBytes()}. */
+    /** Returns a copy with the given {@link #segmentIndexBytes()}. */
     public LogConfig withSegmentIndexBytes(int bytes) {
         return with(copy -> copy.segmentIndexBytes = bytes);
     }
@@ -91,7 +91,7 @@ public final class LogConfig implements Cloneable {
         return indexIntervalBytes;
     }
 
-    /** With another {@link #indexIntervalBytes()}. */
+    /** Returns a copy with the given {@link #indexIntervalBytes()}. */
     public LogConfig withIndexIntervalBytes(int bytes) {
         return with(copy -> copy.indexIntervalBytes = bytes);
     }
@@ -106,7 +106,7 @@ public final class LogConfig implements Cloneable {
         return retentionBytes;
     }
 
-    /** With another {@link #retentionMs()} and {@link #retentionBytes()}. */
+    /** Returns a copy with the given {@link #retentionMs()} and {@link #retentionBytes()}. */
     public LogConfig withRetention(long milliseconds, long bytes) {
         return with(copy -> {
             copy.retentionMs = milliseconds;
@@ -119,7 +119,7 @@ public final class LogConfig implements Cloneable {
         return fileDeleteDelayMs;
     }
 
-    /** With another {@link #fileDeleteDelayMs()}. */
+    /** Returns a copy with the given {@link #fileDeleteDelayMs()}. */
     public LogConfig withFileDeleteDelayMs(long milliseconds) {
         return with(copy -> copy.fileDeleteDelayMs = milliseconds);
     }
@@ -134,7 +134,10 @@ public final class LogConfig implements Cloneable {
         return flushMs;
     }
 
-    /** With another {@link #flushMessages()} and {@link #flushMs()}; {@link Long#MAX_VALUE} for never. */
+    /**
+     * Returns a copy with the given {@link #flushMessages()} and {@link #flushMs()}. {@link Long#MAX_VALUE} disables a
+     * limit.
+     */
     public LogConfig withFlush(long messages, long milliseconds) {
         return with(copy -> {
             copy.flushMessages = messages;
@@ -142,17 +145,17 @@ public final class LogConfig implements Cloneable {
         });
     }
 
-    /** Whether {@code cleanup.policy} has {@code delete}. */
+    /** Whether {@code cleanup.policy} includes {@code delete}. */
     public boolean deletes() {
         return deletes;
     }
 
-    /** Whether {@code cleanup.policy} has {@code compact}. Then offsets may be missing. */
+    /** Whether {@code cleanup.policy} includes {@code compact}, in which case the log may have offset gaps. */
     public boolean compacts() {
         return compacts;
     }
 
-    /** With another {@code cleanup.policy}. */
+    /** Returns a copy with the given {@code cleanup.policy}. */
     public LogConfig withCleanupPolicy(boolean delete, boolean compact) {
         return with(copy -> {
             copy.deletes = delete;
@@ -165,7 +168,7 @@ public final class LogConfig implements Cloneable {
         return compaction;
     }
 
-    /** With another {@link #compaction()}. */
+    /** Returns a copy with the given {@link #compaction()} settings. */
     public LogConfig withCompaction(CompactionConfig compactionConfig) {
         return with(copy -> copy.compaction = compactionConfig);
     }
@@ -175,7 +178,7 @@ public final class LogConfig implements Cloneable {
         return tiering;
     }
 
-    /** With another {@link #tiering()}. */
+    /** Returns a copy with the given {@link #tiering()} settings. */
     public LogConfig withTiering(TieringConfig tieringConfig) {
         return with(copy -> copy.tiering = tieringConfig);
     }
@@ -188,7 +191,7 @@ public final class LogConfig implements Cloneable {
         return flushesAcknowledged;
     }
 
-    /** With another {@link #flushesAcknowledged()}. */
+    /** Returns a copy with the given {@link #flushesAcknowledged()}. */
     public LogConfig withFlushesAcknowledged(boolean flushes) {
         return with(copy -> copy.flushesAcknowledged = flushes);
     }
@@ -198,7 +201,7 @@ public final class LogConfig implements Cloneable {
         return producerIdExpirationMs;
     }
 
-    /** With another {@link #producerIdExpirationMs()}. */
+    /** Returns a copy with the given {@link #producerIdExpirationMs()}. */
     public LogConfig withProducerIdExpirationMs(long milliseconds) {
         return with(copy -> copy.producerIdExpirationMs = milliseconds);
     }

@@ -1,4 +1,4 @@
-/** The settings of logs, by their names in Kafka. */
+/** Log, compaction, checkpoint and tiered storage settings, named after the corresponding Kafka settings. */
 @NullMarked
 package dev.seedlog.log.config;
 

@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code .seedlog_ballast}, which keeps space for a start. Another program can fill the reserve, and a node
- * must write before it can delete a topic. So a start on a full disk deletes this file. It is written again when the
- * directory has room.
+ * Maintains {@code .seedlog_ballast}, a filler file that lets a node start even when its disk is full. Another program
+ * can use up the reserved free space, yet the node must write to disk before it can delete a topic. A node that starts
+ * on a full disk therefore deletes the ballast file, and recreates it once there is enough free space.
  *
- * <p>A running node keeps the file, because the other program may still be writing.
+ * <p>A running node never deletes the file, because the other program may still be writing.
  */
 final class Ballast {
 
@@ -56,7 +56,7 @@ final class Ballast {
         }
     }
 
-    /** Completes the file in the background. */
+    /** Grows the file to its target size in the background. */
     void start() {
         if (space.reserveBytes() > 0) {
             timer.startIn(WAIT_NANOS);
@@ -80,7 +80,7 @@ final class Ballast {
         }
     }
 
-    /** Returns false if the file has its size already. */
+    /** Appends the next chunk. Returns false if the file has already reached its target size. */
     private boolean appendSlice(long sizeBytes) {
         DiskFile file = context.disk().open(path, OpenMode.CREATE);
         try {

@@ -4,7 +4,7 @@ import dev.seedlog.log.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.Collection;
 
-/** Flushes and closes the logs of one shard in one directory, a bounded number at once. */
+/** Flushes and closes a shard's logs in one log directory during a clean shutdown, with bounded concurrency. */
 final class CleanClosing {
 
     private static final int AT_ONCE = 64;
@@ -30,7 +30,9 @@ final class CleanClosing {
         this.onClosed = onClosed;
     }
 
-    /** Closes this many more logs. A log without unflushed records is closed at once, so calls must not nest. */
+    /**
+     * Starts closing {@code count} more logs. A log can close synchronously, so this method guards against recursion.
+     */
     private void closeMore(int count) {
         mayClose += count;
         if (looping) {

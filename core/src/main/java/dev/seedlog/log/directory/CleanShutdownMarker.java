@@ -3,12 +3,13 @@ package dev.seedlog.log.directory;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The format of {@code .kafka_cleanshutdown}. The file shows that everything was flushed. Its content is the broker
- * epoch at that time, which shows the controller that this broker has lost nothing (KIP-966).
+ * Encodes and decodes {@code .kafka_cleanshutdown}. The file's presence indicates that all logs were flushed at
+ * shutdown. It contains the broker epoch at shutdown, which proves to the controller that the broker has lost no data
+ * (KIP-966).
  */
 final class CleanShutdownMarker {
 
-    /** Stands for an unknown epoch. */
+    /** Indicates an unknown broker epoch. */
     static final long NO_EPOCH = -1;
 
     private static final String EPOCH_KEY = "\"brokerEpoch\"";

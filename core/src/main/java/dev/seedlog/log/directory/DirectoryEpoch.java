@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code .seedlog_epoch}, with a number that rises while a broker uses the log directory. A backup of a
- * running broker looks like the directory of a killed one, except for this number.
+ * Maintains {@code .seedlog_epoch}, a counter used to detect that a log directory was restored from a backup. The
+ * counter keeps increasing while a broker uses the directory. Without it, a backup taken from a running broker would be
+ * indistinguishable from the directory of a crashed broker.
  */
 public final class DirectoryEpoch {
 
@@ -32,7 +33,7 @@ public final class DirectoryEpoch {
         this.health = health;
     }
 
-    /** The epoch in the content of the file; 0 if the file is missing or corrupt. */
+    /** Parses the epoch from the file contents. Returns 0 if the file is missing or corrupt. */
     public static long decode(String path, byte @Nullable [] bytes) {
         try {
             List<String[]> entries = bytes == null ? List.of() : CheckpointText.decode(path, bytes, 1);

@@ -9,11 +9,11 @@ import dev.seedlog.log.file.SmallFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster and node that a log directory must belong to, and the id for an unformatted one.
+ * The expected owner of a log directory, used to validate or create the directory's {@code meta.properties}.
  *
- * @param clusterId the cluster
- * @param nodeId the node
- * @param newDirectoryId the id of a directory that has none yet
+ * @param clusterId the id of the cluster that the directory must belong to
+ * @param nodeId the id of the node that the directory must belong to
+ * @param newDirectoryId the directory id to assign if the directory does not have an id yet
  */
 public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullable Uuid newDirectoryId) {
 
@@ -35,17 +35,17 @@ public record DirectoryIdentity(@Nullable String clusterId, int nodeId, @Nullabl
         }
     }
 
-    /** Whether a broker with ZooKeeper has formatted a directory. */
+    /** Whether the directory was formatted by a ZooKeeper-mode broker. */
     public static boolean isOfZooKeeper(Disk disk, String directory) {
         byte[] bytes = SmallFiles.read(disk, directory + "/" + LogFileNames.META_PROPERTIES);
         return bytes != null && MetaProperties.isOfZooKeeper(bytes);
     }
 
     /**
-     * Returns the properties for a directory.
+     * Validates a directory's existing properties and fills in any missing values.
      *
-     * @param found its current properties
-     * @throws IllegalStateException if it belongs to another cluster or node
+     * @param found the existing properties, or null if the directory is not formatted
+     * @throws IllegalStateException if the directory belongs to another cluster or node
      */
     public MetaProperties resolve(String directory, @Nullable MetaProperties found) {
         if (found == null) {

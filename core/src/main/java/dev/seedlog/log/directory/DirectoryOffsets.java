@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The checkpoints of a log directory: recovery points, log starts and high watermarks of all its logs. The offsets of
- * logs that are not loaded yet are kept.
+ * Reads and writes a log directory's checkpoint files, which store the recovery point, log start offset, high watermark
+ * and cleaner offset of every log. Entries for logs that have not been loaded yet are preserved when a file is
+ * rewritten.
  */
 final class DirectoryOffsets {
 
@@ -46,11 +47,14 @@ final class DirectoryOffsets {
     private SortedMap<TopicPartition, Long> compacted = new TreeMap<>();
     private final SortedSet<TopicPartition> pointsNoted = new TreeSet<>();
     private final SortedSet<TopicPartition> startsNoted = new TreeSet<>();
-    /** The logs that this process has written a start of. */
+    /** The logs whose log start offset this process has checkpointed. */
     private final SortedSet<TopicPartition> startsWritten = new TreeSet<>();
-    /** Logs that are not loaded yet and have no known start. The checkpoint must not have a start of 0 for them. */
+    /** Unloaded logs with an unknown log start offset. They are omitted from the checkpoint, not written as 0. */
     private final SortedSet<TopicPartition> startsUnknown = new TreeSet<>();
-    /** Logs that Kafka has used last, until they are loaded. Meanwhile the recovery points get no checksum either. */
+    /**
+     * Unloaded logs that were last used by Kafka. While any remain, the recovery point checkpoint is written without a
+     * checksum, as Kafka writes it.
+     */
     private final SortedSet<TopicPartition> usedByKafka = new TreeSet<>();
     /** The checkpoints that were found without a checksum. */
     private final Set<String> withoutChecksum = new TreeSet<>();
@@ -58,9 +62,9 @@ final class DirectoryOffsets {
     /** A hash of the high watermarks that were last written. */
     private long writtenWatermarks;
     private boolean watermarksReported = true;
-    /** Whether a log may have committed less than its high watermark in the checkpoint. */
+    /** Whether a log's checkpointed high watermark may be higher than its actual high watermark. */
     private boolean watermarkLowered;
-    /** Whether the cleaner checkpoint may have a log that was removed. */
+    /** Whether the cleaner checkpoint may still list a removed log. */
     private boolean cleanedOutdated;
     private boolean wereCheckpointsRead;
     private boolean pointsAreLost;
@@ -78,8 +82,8 @@ final class DirectoryOffsets {
     }
 
     /**
-     * Reads the checkpoints. A missing or damaged one counts as empty, so recovery reads and checks more than
-     * necessary.
+     * Reads the checkpoints. A missing or corrupt checkpoint is treated as empty, which makes recovery scan more data
+     * than would otherwise be necessary.
      *
      * @param ours whether Seedlog has registered with this directory; Kafka stores less about compactions
      */
@@ -143,7 +147,8 @@ final class DirectoryOffsets {
         boolean known = compactionKnown || !LogKind.of(partition, directory).mayBeCompacted();
         long compactedBelow = compacted.getOrDefault(partition, known ? 0 : RecoveryHints.NOT_KNOWN);
         boolean wasKafka = usedByKafka.contains(partition);
-        // Kafka's logs have no inventory. With our recovery point of 0, that would mean a new log, which has no gaps.
+        // Kafka writes no inventory. Together with a recovery point of 0, that would imply a new log with no offset
+        // gaps.
         long recoveryPoint = wasKafka && offsets.recoveryPoint() == 0 ? LogOffsets.NOT_KNOWN : offsets.recoveryPoint();
         return new RecoveryHints(recoveryPoint, offsets.logStartOffset(), offsets.highWatermark(),
                 isStartKnown(partition), compactedBelow, wereCheckpointsRead,
@@ -151,8 +156,8 @@ final class DirectoryOffsets {
     }
 
     /**
-     * Whether the start of a log is known. Kafka stores it only if the first segment begins below it, but it stores the
-     * recovery points of all logs.
+     * Whether a log's start offset is known. Kafka checkpoints the recovery point of every log, but checkpoints the log
+     * start offset only if it is above the first segment's base offset.
      */
     private boolean isStartKnown(TopicPartition partition) {
         return wereCheckpointsRead && (startsNoted.contains(partition) || !pointsNoted.contains(partition));
@@ -209,7 +214,7 @@ final class DirectoryOffsets {
         watermarkLowered |= before != null && offsets.highWatermark() < before.highWatermark();
     }
 
-    /** A log is loaded or removed, so the checkpoints no longer have to keep what is unknown about it. */
+    /** Called when a log is loaded or removed, so the checkpoints no longer need to mark its state as unknown. */
     private void onKnown(TopicPartition partition) {
         startsUnknown.remove(partition);
         usedByKafka.remove(partition);
@@ -259,8 +264,9 @@ final class DirectoryOffsets {
     }
 
     /**
-     * Writes the recovery points. If the checkpoint was lost, this waits until all logs from that time are flushed.
-     * With a recovery point of 0, records that compaction has removed would look like a loss after a power failure.
+     * Writes the recovery point checkpoint. If the checkpoint was lost, the write is skipped until every affected log
+     * has been flushed. Writing a recovery point of 0 instead would make compaction gaps look like data loss after a
+     * power failure.
      */
     private void writePointsFile(DiskDone done) {
         if (offsets(LogOffsets::recoveryPoint).containsValue(LogOffsets.NOT_KNOWN)) {
@@ -302,8 +308,9 @@ final class DirectoryOffsets {
     }
 
     /**
-     * Makes recovery points and {@linkplain #writeOutdated outdated} checkpoints durable. If a log is new, the log
-     * starts are written, because a log with only a recovery point has an unknown start.
+     * Persists the recovery points and any {@linkplain #writeOutdated outdated} checkpoints. If there is a new log,
+     * also writes the log start offsets, because a log listed with only a recovery point is treated as having an
+     * unknown start offset.
      */
     void writeRecoveryPoints(DiskDone done) {
         boolean logsAreNew = !startsWritten.containsAll(logs.keySet()) || !startsWritten.containsAll(reported.keySet());
@@ -316,7 +323,10 @@ final class DirectoryOffsets {
         all.onDone(null);
     }
 
-    /** Writes the log starts, and the checkpoints that change only on demand. So no damage stays in their files. */
+    /**
+     * Writes the log start offsets, and forces a rewrite of the checkpoints that are otherwise written only when they
+     * change. This overwrites any corruption in those files.
+     */
     void refresh(DiskDone done) {
         All all = new All(done);
         writeLogStarts(all.another());

@@ -5,21 +5,19 @@ import dev.seedlog.env.DiskDone;
 import dev.seedlog.log.file.LogDirectoryOffline;
 import java.util.List;
 
-/** Sends messages of a log to the shard that owns its log directory. They keep their order. */
+/** Sends updates from a log's shard to the shard that owns the log directory. Messages are delivered in order. */
 public interface DirectoryOwner {
 
     /** Reports offsets for the next write of the checkpoints. */
     void report(List<LogReport> reports);
 
-    /** Writes checkpoints with these offsets or later ones. Calls {@code done} in a later turn, when durable. */
+    /** Checkpoints these offsets or newer values, and calls {@code done} asynchronously once they are durable. */
     void checkpoint(LogReport report, DiskDone done);
 
-    /** Reports that a log has lost records. Calls {@code done} in a later turn, when that is durable. */
+    /** Reports that a log has lost records, and calls {@code done} asynchronously once the report is durable. */
     void recordsLost(DiskDone done);
 
-    /**
-     * Reports that a log is compacted up to {@code offset}. Calls {@code done} in a later turn, when that is durable.
-     */
+    /** Reports that a log is compacted up to {@code offset}. Calls {@code done} asynchronously once that is durable. */
     void cleaned(TopicPartition partition, long offset, DiskDone done);
 
     /** Reports that a log was deleted. */

@@ -30,12 +30,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs of a shard in a log directory that another shard owns. The owner writes the checkpoints, so this class
- * reports offsets and disk failures to it.
+ * Manages a shard's logs in a log directory that is owned by a different shard (event loop). Only the owning shard
+ * writes the directory's checkpoints, so this class forwards offsets and disk failures to that shard. This class is
+ * unrelated to share groups.
  */
 public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
 
-    /** The interval of the checkpoint that the owner writes most often. */
+    /** How often offsets are reported. Matches the default interval of the owner's most frequent checkpoint. */
     private static final long REPORT_INTERVAL_NANOS = Nanos.ofSeconds(5);
 
     private final Uuid directoryId;
@@ -49,16 +50,16 @@ public final class DirectoryShare implements DirectoryCheckpoints, LogStore {
     private final SortedMap<TopicPartition, PartitionLog> logs = new TreeMap<>();
     private final SortedMap<TopicPartition, LogOffsets> reported = new TreeMap<>();
     private final SortedMap<TopicPartition, Long> cleaned;
-    /** The names of the partitions' directories as they were found. */
+    /** The partition directory names found when the log directory was opened. */
     private final SortedMap<TopicPartition, String> names;
     private boolean closing;
     private @Nullable Runnable onClosed;
 
-    /** Receives the share's events. */
+    /** Receives log directory events on this shard. */
     @FunctionalInterface
     public interface Listener {
 
-        /** The directory is offline for good. May be called within any call that touches the disk. */
+        /** The directory is offline until the node restarts. May be called from any method that accesses the disk. */
         void onOffline(DirectoryShare share, LogDirectoryOffline reason);
     }
 

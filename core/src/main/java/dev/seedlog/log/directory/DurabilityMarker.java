@@ -14,23 +14,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a log directory still has all records that the broker had at its last registration. This is the case
- * if
+ * Determines whether a log directory has lost any records since the broker last registered with the controller, so that
+ * a restart after a crash does not always have to be treated as data loss. The evidence is stored in a marker file
+ * ({@link DurabilityRecord}). No records were lost if any of the following is true:
+ *
  * <ul>
- * <li>the broker was shut down cleanly, or
- * <li>the machine was not rebooted since: the page cache keeps the writes of a killed process, and a process writes
- * records before it acknowledges them, or
- * <li>all acknowledged records were flushed, in this run and in all runs since the last flush of the whole directory.
+ *   <li>The broker shut down cleanly.
+ *   <li>The host has not rebooted. Records are written before they are acknowledged, and the page cache preserves the
+ *       writes of a crashed process.
+ *   <li>All records were flushed before being acknowledged, in every run since the entire directory was last flushed.
  * </ul>
  *
- * <p>It is not the case if a flush failed, because the page cache may drop the unflushed pages later. A failed write or
- * read takes the directory offline, but loses no records.
+ * <p>A failed flush voids the guarantee, because the operating system may later drop the unflushed pages. A failed read
+ * or write takes the directory offline but loses no records.
  *
- * <p>The marker names a registration by the process that requested it. It must be durable before the new run writes
- * anything, which is before the controller assigns a broker epoch. The process may die in between. So the marker stays
- * valid for the previous registration, too, until the next process learns which one the controller has.
+ * <p>The marker identifies a registration by incarnation id rather than broker epoch. It must be durable before the new
+ * process writes anything, and the controller has not assigned a broker epoch at that point. Because the process may
+ * crash between writing the marker and registering, the marker also stays valid for the previous registration, until
+ * the next process learns which registration the controller has.
  *
- * <p>Limitation: it does not detect a file system that lost its device and was mounted again without a reboot.
+ * <p>Limitation: the marker cannot detect that a file system lost its device and was remounted without a reboot.
  */
 public final class DurabilityMarker {
 
@@ -38,13 +41,18 @@ public final class DurabilityMarker {
 
     private final Disk disk;
     private final String directory;
+    /** The guarantees that currently hold for the directory. */
     private DurabilityRecord kept = DurabilityRecord.NONE;
     private final List<Uuid> history = new ArrayList<>();
     private List<Uuid> earlierProcesses = List.of();
+    /** Whether the marker found at startup listed a registration. */
     private boolean wasRegistered;
     private @Nullable FileReplacement writing;
+    /** Callbacks waiting for a data loss to be recorded durably. */
     private final List<DiskDone> awaitingLoss = new ArrayList<>(0);
+    /** Whether a data loss has been recorded durably. */
     private boolean lossNoted;
+    /** Set after a failed flush. This process then never writes the marker again. */
     private boolean withdrawn;
     private boolean ours;
     private boolean machineWasBooted;
@@ -54,7 +62,7 @@ public final class DurabilityMarker {
         this.directory = directory;
     }
 
-    /** Reads the file of earlier runs; {@code stoppedAtBrokerEpoch} comes from the clean shutdown marker. */
+    /** Reads the previous run's marker. {@code stoppedAtBrokerEpoch} comes from the clean shutdown marker. */
     void load(boolean stoppedCleanly, long stoppedAtBrokerEpoch) {
         byte[] bytes = SmallFiles.read(disk, path());
         DurabilityRecord found = bytes == null ? DurabilityRecord.NONE : DurabilityRecord.decode(bytes);
@@ -76,7 +84,7 @@ public final class DurabilityMarker {
         return ours;
     }
 
-    /** The last processes that used the directory before this one; empty if they are not known. */
+    /** The incarnation ids of the most recent earlier processes that used the directory; empty if unknown. */
     public List<Uuid> earlierProcesses() {
         return earlierProcesses;
     }
@@ -92,35 +100,34 @@ public final class DurabilityMarker {
     }
 
     /**
-     * Whether the machine may have been booted since Seedlog last registered with this directory. False for a directory
-     * that only Kafka has used, because it is not known.
+     * Whether the host may have rebooted since Seedlog last registered with this directory. Returns false for a
+     * directory that only Kafka has used, because there is no boot id to compare.
      */
     boolean machineWasBooted() {
         return machineWasBooted;
     }
 
     /**
-     * Whether a broker that is registered without this directory can add it again without counting as one that lost
-     * data. It can if the directory has lost nothing since it was part of a registration, or if its losses do not
-     * matter.
+     * Whether a broker that last registered without this directory can add it back without reporting data loss. This is
+     * allowed if the directory has lost nothing since it was last registered, or if any loss would be harmless.
      *
-     * @param counted whether a replica in it is in an ISR or ELR
+     * @param counted whether any replica in the directory is in an ISR or ELR
      */
     public boolean mayReturn(boolean counted) {
         return kept.hasAnyRegistration() || wasRegistered && !counted;
     }
 
-    /** Stores the information of the clean shutdown marker, before that marker is deleted. */
+    /** Persists the current state, which preserves the clean shutdown marker's contents before that file is deleted. */
     void keep(DiskDone done) {
         write(kept, done);
     }
 
-    /** A log is missing: the directory counts as one that lost data. {@link #keep} makes that durable. */
+    /** Marks the directory as having lost data because a log is missing. {@link #keep} persists the change. */
     void distrust() {
         kept = DurabilityRecord.NONE;
     }
 
-    /** A log lacks records: the directory counts as one that lost data. {@code done} is called when that is durable. */
+    /** Marks the directory as having lost data because records are missing, and calls {@code done} once durable. */
     void lose(DiskDone done) {
         if (lossNoted) {
             done.onDone(null);
@@ -143,8 +150,8 @@ public final class DurabilityMarker {
     /**
      * Records that a process is about to register; {@code done} is called when that is durable.
      *
-     * @param registered the currently registered process; null if there is none, or if this one reports lost data: then
-     *     the marker only covers records from now on
+     * @param registered the currently registered incarnation; null if there is none or if this process reports data
+     *     loss, in which case the marker covers only future records
      * @param acksFlushed whether every acknowledged record is flushed from now on
      */
     void begin(Uuid incarnation, @Nullable Uuid registered, boolean acksFlushed, DiskDone done) {
@@ -174,7 +181,7 @@ public final class DurabilityMarker {
         }
     }
 
-    /** A flush failed: the directory counts as one that lost data from now on. */
+    /** Marks the directory as having lost data after a failed flush. */
     void withdraw() {
         withdrawn = true;
         abandon();

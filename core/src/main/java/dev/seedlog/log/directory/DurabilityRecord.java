@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The content of {@code .seedlog_run}: the registrations since which the directory has lost nothing, and the conditions
- * for that. Kafka ignores the file.
+ * The contents of {@code .seedlog_run}. The file lists the broker registrations since which the log directory has lost
+ * no data, and states whether that guarantee survives a reboot. Kafka ignores the file.
  *
- * @param bootId the boot of the machine for which this is valid, see {@link dev.seedlog.env.Disk#bootId()}; may be
- *     empty
- * @param durable whether this is valid after a power failure, too, because all acknowledged records are flushed
+ * @param bootId the host's {@link dev.seedlog.env.Disk#bootId() boot id} for which the guarantee holds; may be empty
+ * @param durable whether the guarantee also survives a power failure, because all acknowledged records are flushed
  * @param stoppedAtBrokerEpoch the broker epoch of a clean shutdown since which nothing was lost, or -1
- * @param incarnations the registered processes since which nothing was lost, oldest first
- * @param history the last processes that used the directory, whether or not they lost data, oldest first
+ * @param incarnations the incarnation ids of the registrations that the guarantee covers, oldest first
+ * @param history the most recent incarnations that used the directory, whether or not they lost data, oldest first
  */
 record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoch, List<Uuid> incarnations,
         List<Uuid> history) {
@@ -22,7 +21,7 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
     /** The directory may have lost data. */
     static final DurabilityRecord NONE = new DurabilityRecord("", false, CleanShutdownMarker.NO_EPOCH, List.of());
 
-    /** The most stored processes. Only registrations that fail one after the other could exceed this. */
+    /** The maximum length of each id list. Only repeated failed registrations can fill the incarnation list. */
     private static final int MAX_INCARNATIONS = 100;
     private static final String VERSION = "version";
     private static final String CURRENT_VERSION = "1";
@@ -61,7 +60,7 @@ record DurabilityRecord(String bootId, boolean durable, long stoppedAtBrokerEpoc
         return !incarnations.isEmpty() || stoppedAtBrokerEpoch >= 0;
     }
 
-    /** The processes from this one on, or all of them if the list does not have it. */
+    /** The given incarnation and all later incarnations, or the entire list if the incarnation is not in it. */
     List<Uuid> incarnationsFrom(Uuid incarnation) {
         return incarnations.subList(Math.max(0, incarnations.indexOf(incarnation)), incarnations.size());
     }

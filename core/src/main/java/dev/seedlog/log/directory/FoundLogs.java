@@ -7,11 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The logs of one shard that a directory had when it was opened.
+ * Describes the logs that were found for one shard when a log directory was opened.
  *
  * @param hints the checkpointed offsets of each log
  * @param cleanedUpTo the offsets up to which logs were compacted
- * @param names the names of their directories
+ * @param names the partition directory name of each log
  */
 public record FoundLogs(SortedMap<TopicPartition, RecoveryHints> hints, SortedMap<TopicPartition, Long> cleanedUpTo,
         SortedMap<TopicPartition, String> names) {
@@ -21,7 +21,7 @@ public record FoundLogs(SortedMap<TopicPartition, RecoveryHints> hints, SortedMa
         return new FoundLogs(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
 
-    /** Adds a log, with the data of the directory's owner. */
+    /** Adds a log, copying its checkpointed offsets and directory name from the owning shard's {@link LogDirectory}. */
     public void add(LogDirectory directory, TopicPartition partition) {
         hints.put(partition, directory.hintsFor(partition));
         names.put(partition, directory.nameOf(partition));

@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes or sets aside the logs of one shard: renames their directories at once, and deletes them later or never. */
+/**
+ * Deletes or quarantines a shard's logs. In both cases the partition directory is renamed immediately. A deleted log's
+ * files are removed after a delay, while a quarantined log's files are kept.
+ */
 public final class LogDeleter {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogDeleter.class);
@@ -28,13 +31,13 @@ public final class LogDeleter {
     private final LogContext context;
     private final BooleanSupplier open;
     private final Consumer<TopicPartition> forget;
-    /** The removals of directories whose new names are durable. Each turn does one, because thousands may be due. */
+    /** Pending removals of durably renamed directories. One runs per event loop iteration, as thousands may be due. */
     private final ArrayDeque<Runnable> removals = new ArrayDeque<>();
     private final Timer nextRemoval;
     private long pendingBytes;
 
     /**
-     * @param open deletes nothing more when this becomes false
+     * @param open whether the log directory is still open; deletion stops when this becomes false
      * @param forget removes a log from the checkpoints
      */
     LogDeleter(LogContext context, BooleanSupplier open, Consumer<TopicPartition> forget) {
@@ -47,7 +50,7 @@ public final class LogDeleter {
     /**
      * Renames a log's directory, and deletes it after the configured delay.
      *
-     * @param withTopic whether the topic was deleted, so that nobody needs the files that were set aside
+     * @param withTopic whether the topic was deleted, in which case quarantined files are deleted too
      */
     void delete(PartitionLog log, boolean withTopic) {
         long sizeBytes = log.sizeBytes();
@@ -62,7 +65,7 @@ public final class LogDeleter {
         }).startIn(Math.min(log.config().fileDeleteDelayMs(), Long.MAX_VALUE / NANOS_PER_MS) * NANOS_PER_MS);
     }
 
-    /** The size of the deleted logs whose delay has not ended. */
+    /** The total size of the deleted logs that are still waiting for the deletion delay to pass. */
     public long pendingBytes() {
         return pendingBytes;
     }
@@ -73,7 +76,7 @@ public final class LogDeleter {
         forget.accept(log.partition());
     }
 
-    /** Renames a log's directory, which is then never changed again. */
+    /** Quarantines a log by renaming its directory. The log is never written to again. */
     void setAside(PartitionLog log, StrayReason reason) {
         close(log);
         String renamed = setAside(log.partition(), log.directory(), reason);
@@ -97,7 +100,7 @@ public final class LogDeleter {
         }
     }
 
-    /** Flushes the new name first. Otherwise a power failure could restore the old name with some of the files. */
+    /** Flushes the rename before deleting. Otherwise, a power failure could bring back a partially deleted log. */
     private void deleteRenamed(String directory, boolean withTopic) {
         whileOpen(directory, () -> context.disk().flushDirectory(context.health().directory(),
                 failure -> whileOpen(directory, () -> {
@@ -127,9 +130,10 @@ public final class LogDeleter {
     }
 
     /**
-     * Deletes a directory and its files. The operator may have done so before, to free the space at once.
+     * Deletes a directory and its files, unless an operator has already done so to free disk space.
      *
-     * @param withTopic if false, set-aside files stay unless they were refetched, and the directory is set aside
+     * @param withTopic if false, quarantined files whose records were not re-fetched are kept, and the directory that
+     *     contains them is quarantined
      */
     static void deleteNow(Disk disk, String directory, boolean withTopic) {
         if (!disk.exists(directory)) {
@@ -144,7 +148,7 @@ public final class LogDeleter {
             }
         }
         if (kept.isEmpty()) {
-            // Kept files need the topic id, to be deleted with their topic later.
+            // The topic id is only needed if files are kept, so that they can be deleted along with the topic later.
             SmallFiles.deleteIfExists(disk, directory + "/" + LogFileNames.PARTITION_METADATA);
             SmallFiles.deleteIfExists(disk, directory);
             return;

@@ -43,20 +43,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A log directory on the shard that owns it: its lock, identity, checkpoints and clean shutdown marker. Other shards
- * with logs in it report their offsets here.
+ * Manages one entry of {@code log.dirs}: its lock, {@code meta.properties}, checkpoints and clean shutdown marker.
+ * These files cover logs on several shards (event loops), so a single shard owns the directory and writes them. The
+ * other shards report their offsets to the owner through a {@link DirectoryShare}.
+ *
+ * <p>The clean shutdown marker must never cover unflushed data. Opening deletes it before anything is appended, and
+ * closing writes it only after all logs and checkpoints are durable. A disk failure takes the directory offline.
  */
 public final class LogDirectory implements DirectoryCheckpoints, LogStore {
 
-    /** The states of a directory. Each leads to the next one, and all but CLOSED may lead to OFFLINE. */
+    /** The lifecycle states, in order. Any state except CLOSED can also move to OFFLINE. */
     public enum State {
-        /** It is being locked and identified, and its clean shutdown marker removed. */
+        /** Acquiring the lock, validating the identity and removing the clean shutdown marker. */
         OPENING,
         /** Logs can be loaded, created and used. */
         OPEN,
-        /** Its logs are being flushed and closed. */
+        /** Flushing and closing the logs. */
         CLOSING,
-        /** It is closed, and the lock is free. */
+        /** The directory is closed and the lock is released. */
         CLOSED,
         /** A disk operation failed. */
         OFFLINE
@@ -69,8 +73,8 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         void onOpen(LogDirectory directory);
 
         /**
-         * The directory is offline for good. May be called within any call that touches the disk. From now on, all its
-         * partitions respond with KAFKA_STORAGE_ERROR. The listener notifies the other shards.
+         * The directory is offline until the node restarts, and all its partitions now return KAFKA_STORAGE_ERROR. May
+         * be called from any method that accesses the disk. The listener must notify the other shards.
          */
         void onOffline(LogDirectory directory, LogDirectoryOffline reason);
     }
@@ -99,7 +103,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     private boolean hasOnlyKafkasMetadata;
     private long stoppedAtBrokerEpoch = CleanShutdownMarker.NO_EPOCH;
     private int opening;
-    /** Whether the checkpoints on disk have logs that do not exist. */
+    /** Whether the checkpoints on disk list logs that no longer exist. */
     private boolean outdated;
     private int closing;
     private long brokerEpoch;
@@ -131,7 +135,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     /**
-     * Opens an existing directory, and formats it if necessary. The listener is notified in a later turn.
+     * Opens an existing directory, formatting it if necessary. The listener is notified asynchronously.
      *
      * @throws IllegalStateException if another process uses it, or it belongs to another cluster or node
      * @throws CorruptFileException if its {@code meta.properties} is corrupt
@@ -142,8 +146,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     /**
-     * Like {@link #open(DirectoryIdentity)}. Kafka leaves the checkpoints and the clean shutdown marker alone in a
-     * directory that only has the metadata log, so they are outdated once Kafka has written that log.
+     * Like {@link #open(DirectoryIdentity)}, but handles a directory that contains only the metadata log. Kafka does
+     * not maintain the checkpoints or the clean shutdown marker in such a directory, so they are stale if Kafka wrote
+     * the metadata log last.
      */
     public void open(DirectoryIdentity owner, BooleanSupplier isMetadataOfKafka) {
         try {
@@ -162,7 +167,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
             partitions.addAll(found.names().keySet());
             Set<TopicPartition> present = new TreeSet<>(partitions);
             boolean complete = hasAllLogs(present);
-            // A process that was killed may have left the offsets of a deleted log, whose name a new one has.
+            // After a crash, the checkpoints may still hold the offsets of a deleted log with the same name.
             present.removeIf(partition -> !stoppedCleanly && found.isRecreated(partition,
                     directory -> PartitionMetadata.read(env.disk(), env.probes(), directory)));
             hasOnlyKafkasMetadata = partitions.size() == 1 && partitions.get(0).isMetadata()
@@ -221,14 +226,14 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     /**
-     * Whether all logs exist that have records according to the checkpoints. If one has vanished, the broker must not
-     * lead the partition with an empty log, which would truncate the other replicas.
+     * Checks that every log with records in the checkpoints still exists. If a log has disappeared, the broker must not
+     * become leader with an empty log, because the other replicas would truncate their records.
      */
     private boolean hasAllLogs(Set<TopicPartition> present) {
         List<TopicPartition> missing = offsets.withRecords();
         missing.removeAll(present);
         missing.removeIf(found::isRenamed);
-        // Kafka does not remove the last log of a directory from its high watermarks.
+        // Kafka leaves a stale high watermark entry when the last log in a directory is removed.
         missing.removeIf(partition -> stoppedCleanly && !offsets.hasRecoveryPoint(partition));
         if (missing.isEmpty()) {
             return true;
@@ -257,9 +262,9 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     /**
-     * Removes logs that do not exist from the checkpoints. This must happen before the renamed directories are deleted,
-     * because these distinguish deleted logs from vanished ones. It must also happen before a new log gets such a name.
-     * A vanished log was recorded before.
+     * Removes nonexistent logs from the checkpoints. This must happen before a new log reuses such a name, and before
+     * renamed directories are deleted, because those directories distinguish deleted logs from lost logs. Any lost log
+     * has already been recorded in the durability marker.
      */
     private void forgetMissingLogs() {
         outdated = false;
@@ -267,7 +272,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         inOrder(() -> offsets.writePoints(this::onOpeningStep));
     }
 
-    /** Deletes renamed directories. Their names are durable by now, so a power failure cannot restore the old ones. */
+    /** Deletes the directories that were renamed for deletion. The renames are durable by now. */
     private boolean deleteLeftovers() {
         try {
             found.deleted().forEach(directory -> LogDeleter.deleteNow(env.disk(), directory, false));
@@ -277,13 +282,13 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return health.isOnline();
     }
 
-    /** The partitions that were found here and are not loaded yet, {@code __cluster_metadata} too. */
+    /** The partitions that were found here and are not loaded yet, including {@code __cluster_metadata}. */
     @Override
     public List<TopicPartition> partitions() {
         return List.copyOf(partitions);
     }
 
-    /** The partitions that had a log or a copy here when the directory was opened, even if they are loaded now. */
+    /** All partitions that had a log or future log here when the directory was opened, whether loaded or not. */
     public Set<TopicPartition> foundPartitions() {
         return Collections.unmodifiableSet(found.names().keySet());
     }
@@ -309,7 +314,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return LogFileNames.copiedPartitionOf(nameOf(partition)) != null;
     }
 
-    /** Prepares to load a log on this shard. When it is READY it must be given to {@link #add}. */
+    /** Prepares to load a log on this shard. Once recovery is READY, the caller must pass the log to {@link #add}. */
     @Override
     public LogRecovery recover(TopicPartition partition, LogConfig config, PartitionLog.Listener logListener,
             Runnable onFlushed) {
@@ -357,8 +362,8 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
     }
 
     /**
-     * Removes the deleted log of any shard from the checkpoints. After a power failure, its offsets must not apply to a
-     * later log with the same name.
+     * Removes a deleted log from the checkpoints, whichever shard it belonged to. Otherwise, after a power failure, its
+     * offsets could be applied to a newer log with the same name.
      */
     public void forget(TopicPartition partition) {
         partitions.remove(partition);
@@ -379,7 +384,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         run.lose(done);
     }
 
-    /** Makes the current recovery points and log starts of all logs durable, or later ones. */
+    /** Durably checkpoints the recovery points and log start offsets of all logs, using current or newer values. */
     public void checkpoint(DiskDone done) {
         health.check();
         offsets.writePoints(done);
@@ -396,7 +401,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         orFail(() -> offsets.cleaned(partition, offset, done));
     }
 
-    /** Runs a step whose caller waits for a callback, which does not come if the step fails. */
+    /** Runs a checkpoint write. Throws on an immediate failure, because the caller's callback will not be invoked. */
     private void orFail(Runnable step) {
         try {
             step.run();
@@ -510,21 +515,21 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return stoppedAtBrokerEpoch;
     }
 
-    /** The evidence whether the directory has lost data since a registration. */
+    /** The marker that shows whether the directory has lost data since a broker registration. */
     public DurabilityMarker durability() {
         return run;
     }
 
-    /** The evidence whether the directory was restored from a backup of the last process. */
+    /** The counter that shows whether the directory was restored from a backup taken during the previous run. */
     public DirectoryEpoch epoch() {
         return directoryEpoch;
     }
 
     /**
-     * Prepares the registration of a process. {@code done} is called when it may register; nothing may be appended
-     * before.
+     * Records an upcoming broker registration in the durability marker. The broker must not register or append until
+     * {@code done} is called.
      *
-     * @param registered the currently registered process; null if there is none, or if this one reports lost data
+     * @param registered the currently registered incarnation; null if there is none or this process reports data loss
      * @param acksFlushed whether every record is flushed before it is acknowledged
      */
     public void beginRun(Uuid incarnation, @Nullable Uuid registered, boolean acksFlushed, Runnable done) {
@@ -546,7 +551,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return context;
     }
 
-    /** The queued writes of this shard's logs, for the end of each turn. */
+    /** The pending writes of this shard's logs, which run at the end of each event loop iteration. */
     @Override
     public TurnWrites turnWrites() {
         return turnWrites;
@@ -557,7 +562,7 @@ public final class LogDirectory implements DirectoryCheckpoints, LogStore {
         return deleter;
     }
 
-    /** Whether it is online. */
+    /** The directory's online status. */
     @Override
     public DirectoryHealth health() {
         return health;

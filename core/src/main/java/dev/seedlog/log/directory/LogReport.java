@@ -4,10 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.log.file.LogOffsets;
 
 /**
- * The offsets of a log, as a shard reports them to the owner of the log directory.
+ * A log's offsets, sent to the shard that owns the log directory so that they can be checkpointed.
  *
  * @param partition the log's partition
- * @param offsets its offsets for the checkpoints
+ * @param offsets the offsets to checkpoint
  */
 public record LogReport(TopicPartition partition, LogOffsets offsets) {
 }

@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs of one shard in one log directory: loads, creates and deletes them. The shard that owns the directory has a
- * {@link LogDirectory}, other shards have a {@link DirectoryShare}.
+ * Loads, creates and deletes a shard's logs in one log directory. The implementation is {@link LogDirectory} on the
+ * shard that owns the directory, and {@link DirectoryShare} on all other shards.
  */
 public interface LogStore extends CleanerCheckpoints {
 
@@ -33,10 +33,10 @@ public interface LogStore extends CleanerCheckpoints {
     /** The directory's own id, once it is open. */
     @Nullable Uuid directoryId();
 
-    /** Whether it is online, as this shard knows it. */
+    /** This shard's view of the directory's online status. */
     DirectoryHealth health();
 
-    /** Its free space, as this shard knows it. */
+    /** This shard's view of the directory's free disk space. */
     DirectorySpace space();
 
     /** The disk of this shard. */
@@ -45,13 +45,13 @@ public interface LogStore extends CleanerCheckpoints {
     /** The probes of this shard. */
     Probes probes();
 
-    /** The queued writes of this shard's logs, for the end of each turn. */
+    /** The pending writes of this shard's logs, which run at the end of each event loop iteration. */
     TurnWrites turnWrites();
 
     /** The partitions whose logs were in the directory when it was opened, and are not loaded yet. */
     List<TopicPartition> partitions();
 
-    /** Prepares to load a log on this shard. When it is READY it must be given to {@link #add}. */
+    /** Prepares to load a log on this shard. Once recovery is READY, the caller must pass the log to {@link #add}. */
     LogRecovery recover(TopicPartition partition, LogConfig config, PartitionLog.Listener logListener,
             Runnable onFlushed);
 
@@ -66,7 +66,7 @@ public interface LogStore extends CleanerCheckpoints {
     PartitionLog create(TopicPartition partition, Uuid topicId, LogConfig config, PartitionLog.Listener logListener);
 
     /**
-     * Creates an empty log on this shard, as the copy of a log in another log directory.
+     * Creates an empty future log on this shard, as the target for moving a log from another log directory.
      *
      * @throws LogDirectoryOffline if that fails
      */
@@ -75,15 +75,15 @@ public interface LogStore extends CleanerCheckpoints {
     /** Whether there is a directory with the name of a partition's log, even if it cannot be used. */
     boolean hasDirectoryOf(TopicPartition partition);
 
-    /** Whether the partition's log that was found here is such a copy. */
+    /** Whether the log found here for the partition is a future log. */
     boolean hasCopy(TopicPartition partition);
 
     /** Deletes and renames the logs of this shard. */
     LogDeleter deleter();
 
     /**
-     * Deletes a log of this shard: renames its directory at once, and deletes it after the configured delay. Its
-     * set-aside files stay.
+     * Deletes a log on this shard. The partition directory is renamed immediately and deleted after the configured
+     * delay. Quarantined files are kept.
      *
      * @throws LogDirectoryOffline if that fails
      */
@@ -91,14 +91,14 @@ public interface LogStore extends CleanerCheckpoints {
         deleter().delete(log, false);
     }
 
-    /** Like {@link #delete}, for a deleted topic: the set-aside files are deleted too. */
+    /** Like {@link #delete}, but also deletes quarantined files because the topic itself was deleted. */
     default void deleteWithTopic(PartitionLog log) {
         deleter().delete(log, true);
     }
 
     /**
-     * Renames the directory of a log that must not be served, and never changes it again. The log may belong to a
-     * deleted topic, or to one that the metadata lost.
+     * Quarantines a log that must not be served, by renaming its directory. The log is never written to again. It is
+     * kept because its topic may have been lost from the cluster metadata rather than deleted.
      *
      * @throws LogDirectoryOffline if that fails
      */

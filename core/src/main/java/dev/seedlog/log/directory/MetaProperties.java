@@ -9,16 +9,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of {@code meta.properties}: the cluster, node and id of a log directory. Writes version 1; also reads
- * version 0, where the node id is {@code broker.id} and all properties are optional.
+ * The contents of {@code meta.properties}: the cluster id, node id and directory id of a log directory. Files are
+ * written as version 1. Version 0 can also be read; it stores the node id as {@code broker.id}, and all its properties
+ * are optional.
  *
- * @param clusterId the cluster, or null if a file of version 0 does not have it
- * @param nodeId the node, or -1 if a file of version 0 does not have it
- * @param directoryId the directory's own id (KIP-858), or null if the file does not have it
+ * @param clusterId the cluster id, or null if absent from a version 0 file
+ * @param nodeId the node id, or -1 if absent from a version 0 file
+ * @param directoryId the directory id (KIP-858), or null if absent
  */
 public record MetaProperties(@Nullable String clusterId, int nodeId, @Nullable Uuid directoryId) {
 
-    /** The end of an error about a node that does not know who it is. */
+    /** Troubleshooting advice appended to errors about an unreadable or mismatched node identity. */
     public static final String ADVICE = "see specs/guides/repair.md, \"A damaged identity\"";
 
     private static final String VERSION = "version";
@@ -56,7 +57,7 @@ public record MetaProperties(@Nullable String clusterId, int nodeId, @Nullable U
         }
         boolean isNewer = values.containsKey(NODE_ID) || values.containsKey(DIRECTORY_ID);
         if (!values.containsKey(VERSION) && (isNewer || node == null)) {
-            // Otherwise a damaged file could look like that of a directory without an owner, which gets a new identity.
+            // Otherwise, a corrupt file could make the directory look unowned, and it would be given a new identity.
             throw new CorruptFileException(path, VERSION + " is missing");
         }
         Uuid directoryId = null;

@@ -18,25 +18,26 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the topics with {@link OldMessages} in a log directory, before recovery takes them for damage. It changes
- * nothing. The format of a topic only rises, so the first bytes of each segment suffice.
+ * Scans a log directory for topics that contain legacy message formats ({@link OldMessages}), which recovery would
+ * mistake for corruption. The scan is read-only. A topic's message format is only ever upgraded, so checking the start
+ * of each segment is sufficient.
  */
 public final class OldFormatSearch {
 
-    /** A larger length is taken for damage. Kafka's default for the largest request is 100 MiB. */
+    /** A larger message length is treated as corruption. Kafka's default maximum request size is 100 MiB. */
     private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 
     private final Disk disk;
     private final Consumer<DiskException> onUnreadable;
     private final SortedMap<String, String> found = new TreeMap<>();
 
-    /** The search continues after a disk error. Files that a running node deletes meanwhile are no error. */
+    /** Creates a search that reports disk errors and continues. Files deleted by a running node are ignored. */
     public OldFormatSearch(Disk disk, Consumer<DiskException> onUnreadable) {
         this.disk = disk;
         this.onUnreadable = onUnreadable;
     }
 
-    /** The path of one such segment, by topic. */
+    /** Maps each affected topic to the path of one segment that uses a legacy format. */
     public SortedMap<String, String> found() {
         return found;
     }

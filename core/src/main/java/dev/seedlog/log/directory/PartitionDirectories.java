@@ -15,23 +15,23 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The directories of partitions that a log directory had when it was opened. */
+/** The partition directories found in a log directory when it was opened. */
 final class PartitionDirectories {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(PartitionDirectories.class);
 
     private final String path;
     private final SortedMap<TopicPartition, String> names = new TreeMap<>();
-    /** The directories of logs that an earlier process has deleted. */
+    /** The directories that an earlier process renamed for deletion. */
     private final List<String> deleted = new ArrayList<>();
-    /** The partitions whose directories an earlier process has deleted or set aside. */
+    /** The partitions whose directories an earlier process renamed for deletion or quarantine. */
     private final Set<String> renamed = new TreeSet<>();
 
     private PartitionDirectories(String path) {
         this.path = path;
     }
 
-    /** Lists the directories in the log directory {@code path}, and renames set-aside ones that Kafka would load. */
+    /** Lists the log directory at {@code path}, renaming any quarantined directories that Kafka would try to load. */
     static PartitionDirectories list(Disk disk, String path) {
         PartitionDirectories found = new PartitionDirectories(path);
         List<String> copies = new ArrayList<>();
@@ -71,7 +71,7 @@ final class PartitionDirectories {
         }
     }
 
-    /** A log directory has one log of a partition: the partition's own, or else a copy of it. */
+    /** Adds a future log, unless the log directory already contains a log for that partition. */
     private void addCopy(String name) {
         TopicPartition partition = LogFileNames.copiedPartitionOf(name);
         if (partition == null || names.putIfAbsent(partition, name) != null) {
@@ -83,23 +83,24 @@ final class PartitionDirectories {
         LOGGER.warn("{}/{} is not the directory of a partition of this node; it is left alone", path, name);
     }
 
-    /** The names of the directories with logs, copies included. */
+    /** The directory name of each log, including future logs. */
     SortedMap<TopicPartition, String> names() {
         return names;
     }
 
-    /** The paths of directories that an earlier process has deleted. */
+    /** The paths of the directories that an earlier process renamed for deletion. */
     List<String> deleted() {
         return deleted;
     }
 
-    /** Whether an earlier process has deleted the partition's directory or set it aside. */
+    /** Whether an earlier process renamed the partition's directory for deletion or quarantine. */
     boolean isRenamed(TopicPartition partition) {
         return renamed.contains(partition.toString());
     }
 
     /**
-     * Whether an earlier process has deleted the log of another topic with the same name a short time before it ended.
+     * Whether the topic was deleted and recreated shortly before the previous process exited, as shown by a directory
+     * awaiting deletion that has the same partition name but a different topic id.
      *
      * @param topicIdIn reads the topic id in a directory; zero if it is not known
      */

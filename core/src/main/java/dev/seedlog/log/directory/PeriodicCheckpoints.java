@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the checkpoints of an open log directory at intervals: recovery points, log start offsets and high watermarks.
- * An interval begins when the last write is durable.
+ * Periodically writes an open log directory's recovery point, log start offset and high watermark checkpoints. Each
+ * interval starts when the previous write is durable.
  */
 final class PeriodicCheckpoints {
 
-    /** The rare path {@code log.checkpoint} divides an interval by this. */
+    /** The factor by which the {@code log.checkpoint} fault injection point shortens an interval. */
     private static final int SPEEDUP = 500;
 
     private final ShardEnv env;

@@ -1,6 +1,7 @@
 /**
- * Log directories. The shard that owns one has a {@link dev.seedlog.log.directory.LogDirectory} with its lock, identity
- * and checkpoints. Other shards with logs in it have a {@link dev.seedlog.log.directory.DirectoryShare}.
+ * Manages log directories. Each log directory is owned by one shard (event loop), whose
+ * {@link dev.seedlog.log.directory.LogDirectory} holds the lock and maintains the identity and checkpoint files. Other
+ * shards access their logs in that directory through a {@link dev.seedlog.log.directory.DirectoryShare}.
  */
 @NullMarked
 package dev.seedlog.log.directory;

@@ -16,22 +16,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns unreadable sectors into damaged bytes, so that the checks and repairs of a flipped bit apply to them too. A
- * failed read is retried, and then repeated sector by sector. Each sector that still fails reads as noise. Zeros would
- * not do: they may be the true content, and the sector would never be repaired.
+ * Presents unreadable disk sectors as corrupt data, so that they are detected and repaired in the same way as a flipped
+ * bit. A failed read is retried, and then repeated one sector at a time. Each sector that still fails is returned as
+ * garbage bytes. Zeros would not work, because they could match the real content and the sector would never be
+ * repaired.
  *
- * <p>A failing disk must not look like damage to all of its files. So the error is thrown if the directory's
- * {@code meta.properties} is unreadable too, or if more than {@link #MAX_SECTORS} are bad.
+ * <p>A failing disk must be reported as a disk failure, not as corruption in every file. The I/O error is therefore
+ * thrown if the directory's {@code meta.properties} is also unreadable, or if more than {@link #MAX_SECTORS} sectors
+ * are bad.
  */
 public final class BadSectors {
 
-    /** The limit for one read, and for all logs of a shard in one directory since the start. */
+    /** The maximum number of bad sectors per read, and in total since startup for a shard's logs in one directory. */
     static final int MAX_SECTORS = 256;
     private static final Logger LOGGER = LoggerFactory.getLogger(BadSectors.class);
     private static final int SECTOR_BYTES = 512;
     private static final int RETRIES = 2;
     private static final long NOISE_FACTOR = 0x9E3779B97F4A7C15L;
-    /** With this bit in each byte, a number is negative, and a text is not ASCII. */
+    /** Set in every garbage byte, so that numbers decode as negative and text is not valid ASCII. */
     private static final int SIGN_BIT = 0x80;
 
     /** The numbers of the bad sectors, by path. */
@@ -54,7 +56,7 @@ public final class BadSectors {
         }
     }
 
-    /** Reads a region whose log has just read its first batch header, and so has checked the disk. */
+    /** Reads an entire region. Assumes that the disk works, because the log has just read the first batch header. */
     public static int readAll(FileRegion region, MutableDirectBuffer target, int offset) {
         try {
             return region.read(0, target, offset, region.sizeBytes());
@@ -64,7 +66,7 @@ public final class BadSectors {
         }
     }
 
-    /** Whether a read of this file has met a bad sector. */
+    /** Whether a bad sector has been encountered in this file. */
     public boolean wereFoundIn(String path) {
         return found.containsKey(path);
     }

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small file that is replaced repeatedly by the current state. Only one replacement runs at a time. Requests during a
- * replacement share the next one, which takes the content when it begins.
+ * A small file that is repeatedly and atomically rewritten with the current state. Only one write runs at a time.
+ * Requests that arrive during a write are coalesced into the next write, which captures the state when it starts.
  */
 public final class CheckpointFile {
 
@@ -23,12 +23,12 @@ public final class CheckpointFile {
     private boolean writing;
     private @Nullable FileReplacement replacement;
 
-    /** {@code content} returns its bytes when a write begins. */
+    /** Creates a checkpoint file. {@code content} is called at the start of each write to supply the bytes. */
     public CheckpointFile(Disk disk, String directory, String name, Supplier<byte[]> content) {
         this(DiskQueue.unlimited(disk), directory, name, content);
     }
 
-    /** Creates a checkpoint whose writes wait for room in a queue. */
+    /** Creates a checkpoint file whose writes are subject to the queue's concurrency limit. */
     public CheckpointFile(DiskQueue queue, String directory, String name, Supplier<byte[]> content) {
         this.queue = queue;
         this.directory = directory;
@@ -37,9 +37,9 @@ public final class CheckpointFile {
     }
 
     /**
-     * Makes the current state, or a later one, durable.
+     * Durably writes the current state or a newer state.
      *
-     * @throws DiskException if the write fails at once; then {@code done} is not called
+     * @throws DiskException if the write fails immediately, in which case {@code done} is not called
      */
     public void write(DiskDone done) {
         waiting.add(done);
@@ -61,7 +61,7 @@ public final class CheckpointFile {
         served = taken;
     }
 
-    /** Ends all writes without a callback, because the directory is about to be renamed or deleted. */
+    /** Cancels all writes without running their callbacks, before the directory is renamed or deleted. */
     public void abandon() {
         if (replacement != null) {
             replacement.abandon();

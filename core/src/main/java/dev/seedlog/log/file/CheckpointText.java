@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The text format of Kafka's checkpoints: a line with the version 0, a line with the number of entries, and a line for
- * each entry, with fields separated by blanks. An empty file has no entries.
+ * Encodes and decodes Kafka's checkpoint text format: a version line (0), a line with the entry count, and one line of
+ * space-separated fields per entry. An empty file has no entries.
  *
- * <p>The last entry may be a checksum of the text before it: {@code #crc32c 0 1234}. Kafka reads it as a partition that
- * does not exist, and drops it when it writes the file again.
+ * <p>Seedlog can append a checksum of the other entries as a final entry, for example {@code #crc32c 0 1234}. Kafka
+ * parses that entry as a nonexistent partition and drops it when rewriting the file.
  */
 public final class CheckpointText {
 
@@ -37,7 +37,7 @@ public final class CheckpointText {
         return encodeWithChecksum(lines, fieldCount, 0);
     }
 
-    /** The same, with another number in the fields between name and checksum. Readers ignore it. */
+    /** Encodes with a checksum entry whose middle fields contain {@code filler}. Readers ignore those fields. */
     static byte[] encodeWithChecksum(List<String> lines, int fieldCount, int filler) {
         List<String> all = new ArrayList<>(lines);
         all.add(CHECKSUM + (" " + filler).repeat(fieldCount - 2) + " " + checksumOf(lines));
@@ -59,7 +59,7 @@ public final class CheckpointText {
     /**
      * Returns the fields of each entry, without the checksum.
      *
-     * @throws CorruptFileException if the text has another version, number of entries, number of fields or checksum
+     * @throws CorruptFileException if the version, entry count, field count or checksum is wrong
      */
     public static List<String[]> decode(String path, byte[] bytes, int fieldCount) {
         List<String> lines = new ArrayList<>();
@@ -106,7 +106,7 @@ public final class CheckpointText {
     /**
      * Parses a 64-bit number.
      *
-     * @throws CorruptFileException if the text is none
+     * @throws CorruptFileException if the text is not a valid 64-bit integer
      */
     public static long number(String path, String text) {
         try {
@@ -119,7 +119,7 @@ public final class CheckpointText {
     /**
      * Parses a 32-bit number.
      *
-     * @throws CorruptFileException if the text is none
+     * @throws CorruptFileException if the text is not a valid 32-bit integer
      */
     public static int smallNumber(String path, String text) {
         long number = number(path, text);

@@ -3,18 +3,17 @@ package dev.seedlog.log.file;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.DiskDone;
 
-/** The offsets up to which logs were compacted, as in {@code cleaner-offset-checkpoint}. */
+/** Provides access to {@code cleaner-offset-checkpoint}, which records how far each log has been compacted. */
 public interface CleanerCheckpoints {
 
-    /** Stands for the offset of a log that was never compacted. */
+    /** Returned for a log that has never been compacted. */
     long NEVER = -1;
 
     /** The offset up to which a log was compacted, or {@link #NEVER}. */
     long cleanedUpTo(TopicPartition partition);
 
     /**
-     * Stores that a log was compacted up to {@code offset}. {@code done} is called in a later turn, when this is
-     * durable.
+     * Records that a log was compacted up to {@code offset}. Calls {@code done} asynchronously once that is durable.
      */
     void cleaned(TopicPartition partition, long offset, DiskDone done);
 }

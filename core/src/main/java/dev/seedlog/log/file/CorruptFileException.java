@@ -1,6 +1,6 @@
 package dev.seedlog.log.file;
 
-/** A file is corrupt and cannot be rebuilt from others. The message names it. */
+/** Thrown when a file's contents are invalid. The message includes the file's path. */
 public final class CorruptFileException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

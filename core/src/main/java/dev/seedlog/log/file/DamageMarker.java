@@ -5,23 +5,23 @@ import dev.seedlog.env.OpenMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An empty file in a log's directory that points recovery to known damage. Recovery examines the place again, so an
- * outdated marker does no harm. Kafka ignores these files.
+ * An empty marker file in a partition directory that tells recovery where records are known to be corrupt or missing.
+ * Recovery verifies the location again, so a stale marker is harmless. Kafka ignores these files.
  *
- * @param offset the base offset of the damaged segment, or the start of the hole
+ * @param offset the base offset of the corrupt segment, or the first missing offset
  */
 public record DamageMarker(Kind kind, long offset) {
 
-    /** The marker of a log that may have lost its end. Operators create it too, so its name has no offset. */
+    /** Marks a log that may have lost its tail. The name has no offset, because operators also create this file. */
     public static final DamageMarker INCOMPLETE = new DamageMarker(Kind.INCOMPLETE, 0);
 
-    /** The defect. */
+    /** The kind of problem that the marker records. */
     public enum Kind {
-        /** The segment has damaged bytes. */
+        /** The segment contains corrupt bytes. */
         DAMAGED(".seedlog_damaged"),
-        /** The segment has damaged bytes, and the producer state was rebuilt without them. */
+        /** The segment contains corrupt batches that were skipped when the producer state was rebuilt. */
         UNREPLAYED(".seedlog_unreplayed"),
-        /** The segments from this offset up to the next one are missing. */
+        /** The records from this offset up to the next existing segment are missing. */
         MISSING(".seedlog_missing"),
         /** The log has lost records, and the controller may not know that yet. */
         INCOMPLETE(".seedlog_incomplete");
@@ -33,7 +33,7 @@ public record DamageMarker(Kind kind, long offset) {
         }
     }
 
-    /** The marker with this file name; null if the file is none. */
+    /** Parses a marker file name. Returns null if the file is not a marker. */
     public static @Nullable DamageMarker of(String name) {
         if (name.equals(Kind.INCOMPLETE.suffix)) {
             return INCOMPLETE;
@@ -46,7 +46,7 @@ public record DamageMarker(Kind kind, long offset) {
         return null;
     }
 
-    /** Whether it names a segment with damaged bytes. */
+    /** Whether this marker refers to a segment that contains corrupt bytes. */
     public boolean marksDamagedBytes() {
         return kind == Kind.DAMAGED || kind == Kind.UNREPLAYED;
     }

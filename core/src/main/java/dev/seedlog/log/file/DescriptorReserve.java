@@ -15,9 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The descriptors that a shard can free when the process has none left: those of its log files, and a few spare ones.
+ * Lets a shard free up file descriptors when the process runs out, by closing log files or by releasing one of a few
+ * spare descriptors held for this purpose.
  *
- * <p>A spare descriptor is replaced as soon as any is free, before other code in the process takes that one too.
+ * <p>A released spare is reacquired as soon as a descriptor becomes available, before other code in the process can
+ * take it.
  */
 final class DescriptorReserve {
     private static final Logger LOG = LoggerFactory.getLogger(DescriptorReserve.class);
@@ -35,7 +37,9 @@ final class DescriptorReserve {
     private final List<BooleanSupplier> pools = new ArrayList<>();
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
 
-    /** @param descriptors the limit of the whole node */
+    /**
+     * @param descriptors the file descriptor limit for the entire node
+     */
     DescriptorReserve(ShardEnv env, long descriptors) {
         this.disk = env.disk();
         this.clock = env.clock();
@@ -73,7 +77,7 @@ final class DescriptorReserve {
         return true;
     }
 
-    /** Replaces the missing spare descriptors, as far as the process has free ones. */
+    /** Reacquires as many of the released spare descriptors as possible. */
     void refill() {
         while (spares.size() < wantedSpares) {
             SpareDescriptor spare = disk.tryHoldDescriptor();
@@ -84,7 +88,7 @@ final class DescriptorReserve {
         }
     }
 
-    /** Runs work again that has found no descriptor. */
+    /** Schedules a retry of work that failed because no file descriptor was available. */
     void await(Runnable work) {
         waiting.add(work);
         scheduleRetry();
@@ -92,7 +96,7 @@ final class DescriptorReserve {
 
     private void retry() {
         refill();
-        // Without a free descriptor, one attempt suffices to close further files.
+        // If no descriptor is free, retry just one operation. That is enough to trigger closing more files.
         for (int left = hasFreeDescriptor() ? waiting.size() : Math.min(1, waiting.size()); left > 0; left--) {
             waiting.remove().run();
         }

@@ -4,20 +4,20 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.DiskDone;
 
 /**
- * Writes the offsets of a log to its directory's checkpoints. One file has all logs of the directory, so concurrent
- * requests share a write.
+ * Lets a log write its offsets to the log directory's checkpoints. Each checkpoint file covers all logs in the
+ * directory, so concurrent requests are coalesced into one write.
  */
 public interface DirectoryCheckpoints extends CleanerCheckpoints {
 
     /**
-     * Writes the offsets of a log whose recovery point or high watermark has decreased, or whose start has increased.
-     * {@code done} is called in a later turn, when the checkpoints durably have these offsets or later ones.
+     * Checkpoints a log's offsets after its recovery point or high watermark has decreased, or its log start offset has
+     * increased. {@code done} is called asynchronously once these offsets, or newer values, are durable.
      */
     void checkpoint(TopicPartition partition, LogOffsets offsets, DiskDone done);
 
     /**
-     * Reports that a log lacks records that nothing has deleted. The directory must count as one that lost data when
-     * the broker registers. {@code done} is called when a crash can no longer hide the loss.
+     * Reports that records are unexpectedly missing from a log, so that the broker declares data loss when it
+     * registers. {@code done} is called once the report is durable and a crash can no longer hide the loss.
      */
     void recordsLost(DiskDone done);
 }

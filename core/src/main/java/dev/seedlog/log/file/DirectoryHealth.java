@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a log directory is online, as one shard knows it. The first failure takes it offline for good. The listener
- * is notified once, and notifies the other shards.
+ * Tracks whether a log directory is online, from the point of view of one shard. The first disk failure takes the
+ * directory offline until the node restarts. The listener is called once and is responsible for notifying the other
+ * shards.
  */
 public final class DirectoryHealth {
 
@@ -30,8 +31,8 @@ public final class DirectoryHealth {
     /**
      * Creates the state of an online directory.
      *
-     * @param onOffline called when it goes offline
-     * @param onFlushFailed called once if a flush fails, before {@code onOffline} or later
+     * @param onOffline called when the directory goes offline
+     * @param onFlushFailed called for the first failed flush, which may be before or after {@code onOffline}
      */
     public DirectoryHealth(String directory, Consumer<LogDirectoryOffline> onOffline,
             Consumer<LogDirectoryOffline> onFlushFailed) {
@@ -49,7 +50,7 @@ public final class DirectoryHealth {
         return offline == null;
     }
 
-    /** The reason why it is offline. */
+    /** The reason the directory is offline, or null if it is online. */
     public @Nullable LogDirectoryOffline reason() {
         return offline;
     }

@@ -10,12 +10,13 @@ import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits concurrent flushes or prefetches. Each keeps a file open, and thousands of logs may request one in the same
- * turn. Further operations wait in order, and need no descriptor until they start.
+ * Limits the number of concurrent flushes or prefetches. Each operation keeps a file open, and thousands of logs may
+ * request an operation in the same event loop iteration. Operations beyond the limit wait in FIFO order and need no
+ * file descriptor until they start.
  */
 public final class DiskQueue {
 
-    /** Each returns false if it has to wait on. */
+    /** The waiting operations. Each returns false if it still cannot start. */
     private final ArrayDeque<BooleanSupplier> waiting = new ArrayDeque<>(0);
     private final Disk disk;
     private int maxRunning;
@@ -27,7 +28,10 @@ public final class DiskQueue {
         this.maxRunning = maxRunning;
     }
 
-    /** A queue that only waits for descriptors, for files whose number does not grow with the partitions. */
+    /**
+     * Creates a queue with no concurrency limit, in which operations wait only for a file descriptor. Intended for
+     * files whose number does not grow with the partition count.
+     */
     public static DiskQueue unlimited(Disk disk) {
         return new DiskQueue(disk, Integer.MAX_VALUE);
     }
@@ -37,7 +41,7 @@ public final class DiskQueue {
         return disk;
     }
 
-    /** Changes the limit, which must be positive. Waiting operations notice that when a running one ends. */
+    /** Changes the limit, which must be positive. Waiting operations are reconsidered when an operation completes. */
     public void limitTo(int newMaxRunning) {
         maxRunning = newMaxRunning;
     }
@@ -48,11 +52,11 @@ public final class DiskQueue {
     }
 
     /**
-     * Runs {@code start} now or when there is room. It may call {@link #flush} or {@link #prefetch} once. If it finds
-     * no descriptor, it runs again later.
+     * Runs {@code start} as soon as the queue has capacity. The action may call {@link #flush} or {@link #prefetch}
+     * once. It is retried later if no file descriptor is available.
      *
-     * @param onLateFailure gets the exception of a start that has waited
-     * @throws DiskException if a start fails that has not waited
+     * @param onLateFailure receives the exception if the action fails after having been queued
+     * @throws DiskException if the action runs immediately and fails
      */
     public void submit(Runnable start, DiskDone onLateFailure) {
         if (!isFull() && waiting.isEmpty() && tryStart(start)) {
@@ -89,7 +93,7 @@ public final class DiskQueue {
         startWaiting();
     }
 
-    /** Calls back when this full queue has room again. */
+    /** Runs the callback when the queue has capacity again. Call only while the queue is full. */
     public void await(Runnable onRoom) {
         waiting.add(() -> {
             onRoom.run();
@@ -97,7 +101,7 @@ public final class DiskQueue {
         });
     }
 
-    /** Starts a flush that has room. */
+    /** Starts a flush. The caller must have ensured that the queue has capacity. */
     public void flush(DiskFile file, FlushDone done) {
         file.flush((generation, end, failure) -> {
             running--;
@@ -107,7 +111,7 @@ public final class DiskQueue {
         running++;
     }
 
-    /** Starts a prefetch that has room. */
+    /** Starts a prefetch. The caller must have ensured that the queue has capacity. */
     public void prefetch(DiskFile file, FileRegion region, DiskDone done) {
         file.prefetch(region, failure -> {
             running--;

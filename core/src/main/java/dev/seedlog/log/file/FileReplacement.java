@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileReplacement {
 
-    /** The steps. Each one leads to the next; FAILED can follow the first two. */
+    /** The steps, in order. Either flushing step can also end in FAILED or ABANDONED. */
     enum State {
-        /** The new content waits for the queue, or is written under the temporary name and being flushed. */
+        /** Waiting in the queue, or writing and flushing the temporary file. */
         FLUSHING_FILE,
-        /** The file has its name; the directory is being flushed. */
+        /** The file has been renamed into place, and the directory is being flushed. */
         FLUSHING_DIRECTORY,
         /** The new content is durable. */
         DONE,
-        /** A step failed. Either content may be valid. */
+        /** A step failed. The file may contain either the old or the new content. */
         FAILED,
         /** The directory is renamed, or will be. The replacement ends without a callback. */
         ABANDONED
@@ -44,7 +44,7 @@ public final class FileReplacement {
     }
 
     /**
-     * Starts a replacement. {@code done} is called in a later turn.
+     * Starts a replacement. {@code done} is called asynchronously.
      *
      * @throws DiskException if the first write fails; then {@code done} is not called
      */
@@ -52,7 +52,7 @@ public final class FileReplacement {
         return start(DiskQueue.unlimited(disk), directory, name, content, done);
     }
 
-    /** Starts a replacement when the queue has room for its flush. */
+    /** Starts a replacement as soon as the queue has capacity for the flush. */
     public static FileReplacement start(DiskQueue queue, String directory, String name, byte[] content, DiskDone done) {
         FileReplacement replacement = new FileReplacement(queue.disk(), directory, directory + "/" + name, done);
         queue.submit(() -> replacement.write(queue, content), failure -> replacement.end(State.FAILED, failure));
@@ -67,8 +67,8 @@ public final class FileReplacement {
     }
 
     /**
-     * Abandons the replacement, because the directory is about to be renamed. Another directory may soon have its name,
-     * and the replacement would change the wrong file.
+     * Cancels the replacement because the directory is about to be renamed. A new directory could reuse the old name,
+     * and the replacement would then modify the wrong file.
      */
     public void abandon() {
         if (state == State.FLUSHING_FILE || state == State.FLUSHING_DIRECTORY) {

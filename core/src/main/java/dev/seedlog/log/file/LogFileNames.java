@@ -40,20 +40,20 @@ public final class LogFileNames {
     public static final String LOG_STARTS = "log-start-offset-checkpoint";
     /** The offset up to which each log was compacted. */
     public static final String CLEANER_OFFSETS = "cleaner-offset-checkpoint";
-    /** Exists only between a clean shutdown and the next start. */
+    /** The clean shutdown marker, which exists only between a clean shutdown and the next startup. */
     public static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
-    /** Shows since which registrations the directory has lost nothing. Only Seedlog has this file. */
+    /** Lists the broker registrations since which the directory has lost no data. Specific to Seedlog. */
     public static final String RUN = ".seedlog_run";
     /** The epoch of a log directory. Only Seedlog has this file. */
     public static final String EPOCH = ".seedlog_epoch";
-    /** The file that a start on a full disk deletes. */
+    /** The ballast file, which is deleted to free space when a node starts on a full disk. */
     public static final String BALLAST = ".seedlog_ballast";
     public static final String CUT = ".seedlog_cut";
     /** Exists after a replica has deleted records that stay readable in an object store. */
     public static final String TIERED = ".seedlog_tiered";
     /** The segments that a partition's log must have. Only Seedlog has this file. */
     public static final String SEGMENTS = ".seedlog_segments";
-    /** An operator's confirmation that the log directories which the broker no longer has will not return. */
+    /** Created by an operator to confirm that the broker's missing log directories are permanently gone. */
     public static final String REPLACED = ".seedlog_replaced";
     /** Locked by the process that uses the directory. */
     public static final String LOCK = ".lock";
@@ -64,9 +64,9 @@ public final class LogFileNames {
     public static final String KAFKA_REMOTE_INDEXES = "remote-log-index-cache";
     /** The suffix of a partition's directory that is being deleted. */
     public static final String DELETE_DIRECTORY = "-delete";
-    /** The suffix of a partition's directory with a copy from another log directory. */
+    /** The directory suffix of a future log, which is being copied from another log directory. */
     public static final String FUTURE_DIRECTORY = "-future";
-    /** The suffix of directories and segments that are set aside, and never written again. */
+    /** The suffix of quarantined directories and segments, which are never written to again. */
     public static final String STRAY = "-stray";
 
     private static final String IGNORED_BY_KAFKA = TopicNames.CLUSTER_METADATA + "-0.";
@@ -91,7 +91,7 @@ public final class LogFileNames {
         return path.append(digits).append(suffix).toString();
     }
 
-    /** Whether a name is that of a segment's or snapshot's file with this offset and suffix. */
+    /** Whether a name matches the segment or snapshot file with this offset and suffix. */
     public static boolean isFile(String name, long offset, String suffix) {
         return name.length() == OFFSET_DIGITS + suffix.length() && name.endsWith(suffix) && offsetOf(name) == offset;
     }
@@ -118,7 +118,7 @@ public final class LogFileNames {
         return renamedDirectory(partition, unique, "", DELETE_DIRECTORY);
     }
 
-    /** The name of the directory of a copy that will replace a partition's log: {@code orders-3.<hex>-future}. */
+    /** The directory name of a future log: {@code orders-3.<hex>-future}. */
     public static String futureDirectory(TopicPartition partition, Uuid unique) {
         return renamedDirectory(partition, unique, "", FUTURE_DIRECTORY);
     }
@@ -128,7 +128,7 @@ public final class LogFileNames {
         return partition.equals(copiedPartitionOf(futureDirectory(partition, Uuid.ZERO)));
     }
 
-    /** The partition of a copy's directory, or null if the name is not that of a copy. */
+    /** Parses the partition from a future log's directory name. Returns null for any other name. */
     public static @Nullable TopicPartition copiedPartitionOf(String directoryName) {
         int dot = directoryName.lastIndexOf('.');
         return dot < 0 || !directoryName.endsWith(FUTURE_DIRECTORY) ? null
@@ -136,10 +136,11 @@ public final class LogFileNames {
     }
 
     /**
-     * The new name of a partition's directory that is set aside:
-     * {@code __cluster_metadata-0.orders-3+no-topic-id-<hex>-stray}. Kafka recovers the log in each other directory,
-     * even a stray one: it would truncate it, or fail on its damage. It takes the partition from the text before the
-     * last dot, so the dots of a topic become {@code +}.
+     * Returns the name for a quarantined partition directory, for example
+     * {@code __cluster_metadata-0.orders-3+no-topic-id-<hex>-stray}. The prefix makes Kafka ignore the directory. Kafka
+     * runs recovery on all other directories, including stray directories, and would truncate the log or fail on its
+     * corruption. Kafka parses the partition from the text before the last dot, so dots after the prefix are replaced
+     * with {@code +}.
      *
      * @param why the reason in one word, without a dot
      */
@@ -147,7 +148,7 @@ public final class LogFileNames {
         return hiddenFromKafka(renamedDirectory(partition, unique, why + "-", STRAY));
     }
 
-    /** The name of {@link #strayDirectory} for one of the form {@code orders-3.<text>-stray}. */
+    /** Converts a name of the form {@code orders-3.<text>-stray} to the {@link #strayDirectory} format. */
     public static String hiddenFromKafka(String strayDirectory) {
         if (strayDirectory.startsWith(IGNORED_BY_KAFKA)) {
             return strayDirectory;
@@ -159,12 +160,12 @@ public final class LogFileNames {
         return IGNORED_BY_KAFKA + shortened.replace('.', '+');
     }
 
-    /** Whether an earlier release has set a directory aside under this name, which Kafka would load. */
+    /** Whether this is an earlier release's name for a quarantined directory, which Kafka would try to load. */
     public static boolean isEarlierStrayDirectory(String name) {
         return name.endsWith(STRAY) && !name.startsWith(IGNORED_BY_KAFKA) && EARLIER_STRAY.matcher(name).matches();
     }
 
-    /** The name of a directory before it was deleted or set aside. A very long topic stays shortened. */
+    /** The original name of a deleted or quarantined directory. A truncated long topic name stays truncated. */
     public static String formerName(String renamed) {
         String name = renamed.startsWith(IGNORED_BY_KAFKA) && renamed.contains("+")
                 ? renamed.substring(IGNORED_BY_KAFKA.length()).replace('+', '.') : renamed;
@@ -172,7 +173,7 @@ public final class LogFileNames {
     }
 
     /**
-     * The suffix of a segment's file that is set aside: {@code .after-damage-<hex>-stray}. Kafka ignores such files.
+     * The suffix for a quarantined segment file, such as {@code .after-damage-<hex>-stray}. Kafka ignores such files.
      *
      * @param why the reason in one word
      */
@@ -182,17 +183,19 @@ public final class LogFileNames {
         return ending.append(STRAY).toString();
     }
 
-    /** Whether a name is that of a segment's file with the suffix of {@link #straySegment}. */
+    /** Whether this is the name of a quarantined segment file; see {@link #straySegment}. */
     public static boolean isStraySegment(String name) {
         return STRAY_SEGMENT.matcher(name).matches();
     }
 
-    /** The new name of such a file whose records the log has again: {@code <offset>.log.refetched-<hex>-stray}. */
+    /**
+     * The new name for a quarantined file whose records were re-fetched: {@code <offset>.log.refetched-<hex>-stray}.
+     */
     public static String refetched(String straySegment) {
         return STRAY_SEGMENT.matcher(straySegment).replaceFirst("$1" + REFETCHED + "$2");
     }
 
-    /** Whether a set-aside file has the name of {@link #refetched}. */
+    /** Whether a quarantined file has a {@link #refetched} name. */
     public static boolean isRefetched(String name) {
         return name.startsWith(REFETCHED, OFFSET_DIGITS);
     }
@@ -214,7 +217,7 @@ public final class LogFileNames {
         to.append(digits);
     }
 
-    /** The partition of a directory with this name, or null if it is not that of a partition in use. */
+    /** Parses a regular partition directory name. Returns null for any other name. */
     public static @Nullable TopicPartition partitionOf(String directoryName) {
         int dash = directoryName.lastIndexOf('-');
         if (dash <= 0 || dash == directoryName.length() - 1) {

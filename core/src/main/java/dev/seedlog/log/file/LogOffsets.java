@@ -1,7 +1,7 @@
 package dev.seedlog.log.file;
 
 /**
- * The offsets of a log in its directory's checkpoints.
+ * The offsets that the log directory's checkpoints store for one log.
  *
  * @param recoveryPoint all records below it are flushed; {@link #NOT_KNOWN} from the loss of the checkpoint until the
  *     whole log is flushed

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The format of checkpoints with an offset for each partition. */
+/** Encodes and decodes checkpoint files that store one offset per partition. */
 public final class OffsetCheckpoint {
 
     private static final int FIELDS = 3;
@@ -21,8 +21,9 @@ public final class OffsetCheckpoint {
     }
 
     /**
-     * Encodes the offsets with a checksum entry whose partition depends on the log directory. Kafka's cleaner merges
-     * the checkpoints of all directories, and its thread dies if a partition is in two of them.
+     * Encodes the cleaner checkpoint. The checksum entry uses a different partition number in each log directory,
+     * because Kafka's log cleaner merges the checkpoints of all directories and its thread dies on a duplicate
+     * partition.
      */
     public static byte[] encodeForCleaner(SortedMap<TopicPartition, Long> offsets, String directory) {
         int partition = (int) CheckpointText.checksumOf(List.of(directory)) & Integer.MAX_VALUE;
@@ -46,7 +47,7 @@ public final class OffsetCheckpoint {
     /**
      * Decodes the offsets.
      *
-     * @throws CorruptFileException if the bytes do not have the format
+     * @throws CorruptFileException if the file is malformed
      */
     public static SortedMap<TopicPartition, Long> decode(String path, byte[] bytes) {
         SortedMap<TopicPartition, Long> offsets = new TreeMap<>();

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The format of {@code partition.metadata}, which has the id of the partition's topic (KIP-516). */
+/** Reads and writes {@code partition.metadata}, which stores the partition's topic id (KIP-516). */
 public final class PartitionMetadata {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(PartitionMetadata.class);
@@ -27,7 +27,7 @@ public final class PartitionMetadata {
     /**
      * Decodes the topic id.
      *
-     * @throws CorruptFileException if the bytes do not have the format, or the id is zero
+     * @throws CorruptFileException if the file is malformed or the id is zero
      */
     public static Uuid decode(String path, byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
@@ -49,7 +49,7 @@ public final class PartitionMetadata {
         return topicId;
     }
 
-    /** Reads the topic id from a partition's directory; zero if the file is missing or damaged. */
+    /** Reads the topic id from a partition directory. Returns the zero id if the file is missing or corrupt. */
     public static Uuid read(Disk disk, Probes probes, String directory) {
         try {
             byte[] bytes = SmallFiles.read(disk, path(directory));

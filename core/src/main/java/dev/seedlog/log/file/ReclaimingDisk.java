@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's disk that closes log files and retries when the process has no descriptor left. The node's own budgets
- * prevent that, but it shares the limit with libraries, and with the application in which it may be embedded.
+ * A {@link Disk} wrapper that handles file descriptor exhaustion by closing log files and retrying. The node budgets
+ * its own descriptors, but it shares the process limit with libraries and, when embedded, with the host application.
  *
- * <p>Flushes and the other work of a {@link DiskQueue} wait for a descriptor. An append or a read cannot wait, so it
- * takes a spare one from the {@link DescriptorReserve} if the shard has no file to close.
+ * <p>Flushes and other {@link DiskQueue} operations wait until a descriptor is available. Appends and reads cannot
+ * wait, so they use a spare descriptor from the {@link DescriptorReserve} if the shard has no file that it can close.
  */
 public final class ReclaimingDisk implements Disk {
 
@@ -32,24 +32,24 @@ public final class ReclaimingDisk implements Disk {
         this.takesSpares = takesSpares;
     }
 
-    /** The environment with such a disk, on a node that may use so many descriptors. */
+    /** Returns a copy of the environment with its disk wrapped, given the node's file descriptor limit. */
     public static ShardEnv addTo(ShardEnv env, long descriptors) {
         Disk disk = new ReclaimingDisk(env.disk(), new DescriptorReserve(env, descriptors), true);
         return new ShardEnv(env.clock(), env.timers(), env.random(), env.network(), disk, env.shards(), env.faults(),
                 env.probes());
     }
 
-    /** Offers a pool of files. {@code closeFiles} returns whether it has closed any. */
+    /** Registers a pool of files that can be closed on demand. {@code closeFiles} returns whether it closed any. */
     public void reclaimFrom(BooleanSupplier closeFiles) {
         reserve.addPool(closeFiles);
     }
 
-    /** This disk for work that can wait. */
+    /** Returns a view of this disk that never uses spare descriptors, for operations that can wait. */
     Disk withoutSpares() {
         return new ReclaimingDisk(disk, reserve, false);
     }
 
-    /** Runs work again that has found no descriptor. */
+    /** Schedules a retry of work that failed because no file descriptor was available. */
     void retryLater(Runnable work) {
         reserve.await(work);
     }

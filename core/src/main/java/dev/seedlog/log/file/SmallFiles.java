@@ -8,7 +8,7 @@ import dev.seedlog.env.OpenMode;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes small files as a whole. */
+/** Utilities for files that are small enough to be read or written in a single operation. */
 public final class SmallFiles {
 
     /** The largest size of a small file. Checkpoints, markers and snapshots are far smaller. */
@@ -69,8 +69,8 @@ public final class SmallFiles {
     }
 
     /**
-     * Creates an empty file. An existing one from before a crash is deleted, not truncated: until the directory is
-     * flushed, a power failure could bring the truncated bytes back after the new ones.
+     * Creates an empty file. A file left over from a crash is deleted rather than truncated, because until the
+     * directory is flushed, a power failure could make the truncated bytes reappear after the new content.
      */
     public static DiskFile recreate(Disk disk, String path) {
         DiskFile file = disk.open(path, OpenMode.CREATE);

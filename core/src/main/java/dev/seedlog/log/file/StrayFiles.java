@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures set-aside files. An operator may delete them at any time, so unreadable ones are left out. */
+/** Measures quarantined files. Unreadable files are skipped, because an operator may delete them at any time. */
 public final class StrayFiles {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(StrayFiles.class);
@@ -45,7 +45,7 @@ public final class StrayFiles {
         return sizes;
     }
 
-    /** The sum of such sizes. */
+    /** Adds up the result of {@link #sizes}. */
     public static long sum(Map<String, Long> sizes) {
         return sizes.values().stream().mapToLong(Long::longValue).sum();
     }

@@ -4,12 +4,13 @@ import dev.seedlog.env.Disk;
 import dev.seedlog.env.OpenMode;
 
 /**
- * An empty file in a log's directory while the log is being truncated: from before the checkpoints are lowered until
- * the truncated files are flushed. After a kill, the next process flushes them before anything is appended, and knows
- * why records are missing. Without a marker, a log loads without any flush.
+ * An empty marker file indicating that a truncation is in progress. It is created before the checkpoints are lowered
+ * and removed after the truncated files are flushed. If the process crashes in between, the marker tells recovery why
+ * records are missing, and that the files must be flushed before anything is appended. Without the marker, loading a
+ * log needs no such flush.
  *
- * <p>After a power cut the marker means nothing, because neither its name nor its removal was flushed. The files then
- * show whether the truncation happened.
+ * <p>After a power failure the marker proves nothing, because neither its creation nor its removal is flushed. Recovery
+ * then relies on the segment files to tell whether the truncation happened.
  */
 public final class TruncationMarker {
 

@@ -1,6 +1,6 @@
 /**
- * The small files of log directories: names, text formats, atomic replacement, and whether the directory is online.
- * Segments and their indexes are in {@code segment}.
+ * File handling for log directories: file names, checkpoint and marker formats, atomic file replacement, and tracking
+ * whether a directory is online. Segments and their indexes are in the {@code segment} package.
  */
 @NullMarked
 package dev.seedlog.log.file;

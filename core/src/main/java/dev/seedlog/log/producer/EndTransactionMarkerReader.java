@@ -4,7 +4,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * The record of a transaction marker: whether the transaction was committed, and the epoch of the coordinator. One
+ * Parses a transaction marker's control record to get the outcome (commit or abort) and the coordinator epoch. An
  * instance is reused for many markers; see {@link #read}.
  */
 public final class EndTransactionMarkerReader {

@@ -10,13 +10,13 @@ import java.util.Arrays;
  */
 public final class ProducerEntry {
 
-    /** The most batches that a producer may have in flight. */
+    /** The maximum number of batches that a producer may have in flight. */
     static final int REMEMBERED_BATCHES = 5;
-    /** Stands for no open transaction. */
+    /** Indicates that no transaction is open. */
     public static final long NO_TRANSACTION = -1;
     static final long ACTIVE = Long.MIN_VALUE;
 
-    // The fields of a batch. The first has the last sequence in its upper half, and the offset delta in its lower one.
+    // Layout of a batch in the array. SEQUENCES packs the last sequence (high 32 bits) and offset delta (low 32 bits).
     private static final int SEQUENCES = 0;
     private static final int LAST_OFFSET = 1;
     private static final int TIMESTAMP = 2;
@@ -31,7 +31,7 @@ public final class ProducerEntry {
     /** The first time that {@link ProducerStates#expire} saw this entry; {@link #ACTIVE} before that. */
     long idleSinceNanos = ACTIVE;
 
-    /** The fields of each batch, oldest first. The array grows with the batches, because many producers send one. */
+    /** The fields of each batch, oldest first. Grown on demand, because many producers send only one batch. */
     private long[] fields = NO_FIELDS;
     private int batches;
 
@@ -39,7 +39,7 @@ public final class ProducerEntry {
         this.producerId = producerId;
     }
 
-    /** A copy for the next batch, with which the producer is active again. */
+    /** Returns a copy with capacity for the next batch and with the idle time reset. */
     ProducerEntry copy() {
         ProducerEntry copy = new ProducerEntry(producerId);
         copy.epoch = epoch;

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rebuilds the producer state of a log from the newest usable snapshot and the batches after it. It works in slices,
- * because a segment can have millions of batches. It also rebuilds lost transaction indexes.
+ * Rebuilds a log's producer state by loading the newest usable snapshot and replaying the batches after it. The replay
+ * runs incrementally, because a segment can contain millions of batches. It also rebuilds lost transaction indexes.
  */
 public final class ProducerReplay {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ProducerReplay.class);
     private static final int BATCHES_IN_SLICE = 2_000;
-    /** A batch that is read as a whole counts once more for each so many bytes. */
+    /** When a batch is read in full, each block of this many bytes counts as an extra batch toward the step limit. */
     private static final int BYTES_OF_A_BATCH = 512;
 
     private final LogContext context;
@@ -40,11 +40,11 @@ public final class ProducerReplay {
 
     /** Receives what a replay finds. By default, it rebuilds the transaction indexes that recovery has reset. */
     public interface Observer {
-        /** A valid batch is at this position of a segment. */
+        /** Called for each valid batch, with its position in the segment. */
         default void onBatch(Segment segment, RecordBatch batch, int position) {
         }
 
-        /** A marker in this segment aborts a transaction. */
+        /** Called for each transaction that is aborted by a marker in the segment. */
         default void onAborted(Segment segment, AbortedTransaction aborted) {
             if (segment.transactionsLost()) {
                 segment.noteAborted(aborted);
@@ -105,7 +105,7 @@ public final class ProducerReplay {
         return startOffset;
     }
 
-    /** Does a part of the work; true if it is complete. */
+    /** Performs the next step, and returns true when the replay is complete. */
     public boolean advance() {
         int left = BATCHES_IN_SLICE;
         while (nextOffset < endOffset && segmentNumber < segments.size()) {
@@ -137,7 +137,7 @@ public final class ProducerReplay {
         return missing;
     }
 
-    /** Replays up to {@code batches} of a segment. Returns how many are left at its end, or 0 before that. */
+    /** Replays up to {@code batches} batches. Returns the unused budget if the segment is finished, otherwise 0. */
     private int replay(Segment segment, int batches) {
         if (!located) {
             if (!segment.locate(nextOffset, 0)) {
@@ -152,7 +152,8 @@ public final class ProducerReplay {
         while (left > 0) {
             BatchScan.Step step = scan.next();
             if (step == BatchScan.Step.INVALID) {
-                // Torn writes were truncated before, so this is damage. The replay can resume when its range is known.
+                // Torn writes were already truncated, so this is corruption. The replay can resume once the corrupt
+                // range is known.
                 located = false;
                 throw corrupt(segment, scan, scan.problem());
             }
@@ -160,7 +161,8 @@ public final class ProducerReplay {
             if (step == BatchScan.Step.END || scan.batch().baseOffset() >= endOffset) {
                 break;
             }
-            // One bit makes a commit an abort, or a new batch a duplicate. Recovery has just checked reset segments.
+            // Verify the CRC: one flipped bit could turn a commit into an abort, or a new batch into a duplicate. Skip
+            // segments whose indexes were reset, because recovery has just verified them.
             boolean needsCheck = !segment.transactionsLost();
             if (needsCheck && !scan.isCrcValid()) {
                 located = false;

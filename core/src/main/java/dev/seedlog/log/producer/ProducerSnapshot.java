@@ -14,20 +14,22 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A producer snapshot: the producer state of a log at an offset. Its file has the version, which is 1 (16 bits), the
- * CRC32C of the rest, the number of entries, and 46 bytes for each. An entry has a producer and one of its batches.
+ * A serialized snapshot of a log's producer state at a given offset. The file consists of a 16-bit version (1), a
+ * CRC32C of the remaining bytes, an entry count, and 46-byte entries. Each entry describes a producer and one of its
+ * batches.
  *
- * <p>Kafka writes one entry for each producer, with its last batch. A producer may retry five, so here the entries of
- * its earlier batches precede that one. Kafka reads such a file, and keeps the last entry of each producer.
+ * <p>Kafka writes a single entry per producer, for the producer's last batch. Because a producer may retry any of its
+ * last five batches, Seedlog writes entries for the earlier batches before that entry. Kafka can read these files and
+ * keeps the last entry for each producer.
  *
- * @param offset the log end at that time
+ * @param offset the log end offset when the snapshot was taken
  * @param bytes the file's content
  */
 public record ProducerSnapshot(long offset, byte[] bytes) {
 
     static final int HEADER_BYTES = 10;
     static final int ENTRY_BYTES = 46;
-    /** With more producers, a snapshot has only the last batch of each. That limits the earlier ones to 18 MB. */
+    /** Above this producer count, only each producer's last batch is stored. This caps the extra entries at 18 MB. */
     private static final int MAX_PRODUCERS_WITH_ALL_BATCHES = 100_000;
     private static final short VERSION = 1;
     private static final int CRC_AT = 2;
@@ -46,10 +48,10 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
     }
 
     /**
-     * Replaces a log's producer state by this snapshot.
+     * Replaces a log's producer state with this snapshot.
      *
-     * @return false if it is not usable because of compaction, as for {@link ProducerStates#load}
-     * @throws CorruptFileException if the bytes are no snapshot
+     * @return false if compaction has made the snapshot unusable; see {@link ProducerStates#load}
+     * @throws CorruptFileException if the bytes are not a valid snapshot
      */
     public boolean loadInto(ProducerStates producers, long compactedBelow) {
         return producers.load(decode("producer snapshot at offset " + offset, bytes), offset, compactedBelow);
@@ -68,7 +70,7 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
         }
     }
 
-    /** Whether the bytes are a snapshot. */
+    /** Whether the bytes form a valid snapshot. */
     public boolean isValid() {
         try {
             decode("producer snapshot", bytes);
@@ -90,7 +92,8 @@ public record ProducerSnapshot(long offset, byte[] bytes) {
         for (ProducerEntry producer : producers) {
             for (int i = 0; hasAllBatches && i < earlierBatches(producer); i++) {
                 putBatch(buffer, at, producer.lastSequenceOf(i), producer.lastOffsetOf(i), producer.offsetDeltaOf(i));
-                // Kafka skips entries that have expired by their timestamp. None may outlive the last one.
+                // Kafka skips entries with expired timestamps. An earlier entry must not outlive the producer's last
+                // entry.
                 putProducer(buffer, at, producer, Math.min(producer.timestampOf(i), producer.lastTimestampMs));
                 at += ENTRY_BYTES;
             }

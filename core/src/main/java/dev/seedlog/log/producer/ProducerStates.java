@@ -16,28 +16,30 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producer state of a log (Kafka's ProducerStateManager): its idempotent producers (KIP-98, KIP-679) and its open
- * transactions. The state follows from the batches in the log alone, so each replica has it, and a new leader
- * recognizes the retries of batches that its predecessor has appended.
+ * Tracks a log's idempotent producers (KIP-98, KIP-679) and open transactions, like Kafka's ProducerStateManager. The
+ * state is derived entirely from the batches in the log. Every replica therefore has it, and a new leader can recognize
+ * retries of batches that the previous leader appended.
  *
- * <p>For a producer whose last batch has epoch 3 and the sequences 15 to 17:
+ * <p>For example, if a producer's last batch had epoch 3 and sequence numbers 15 to 17:
  *
  * <pre>
- * a batch with                 is
- * epoch 3, from sequence 18    appended
- * epoch 3, sequences 15 to 17  a duplicate, which gets its first offsets again; so are the four batches before it
- * epoch 3, other sequences     out of order
- * epoch 4, from sequence 0     appended; each epoch has its own sequences
- * epoch 2                      of a fenced producer
+ * incoming batch                result
+ * epoch 3, from sequence 18     appended
+ * epoch 3, sequences 15 to 17   duplicate; returns the original offsets (likewise for the four preceding batches)
+ * epoch 3, other sequences      rejected as out of order
+ * epoch 4, from sequence 0      appended; sequence numbers restart in each epoch
+ * epoch 2                       rejected because the producer is fenced
  * </pre>
  *
- * <p>An unknown producer may start with any sequence, because its state may have expired. A follower checks nothing.
+ * <p>An unknown producer may start at any sequence number, because its state may have expired. Followers skip
+ * validation.
  *
- * <p>A transaction opens with its first batch, and ends with its marker. It holds back the last stable offset until
- * that marker is below the high watermark, because a failover could still remove the marker.
+ * <p>A transaction opens with its first batch and ends with its marker. It holds back the last stable offset until the
+ * marker is below the high watermark, because until then a failover could remove the marker.
  *
- * <p>{@link #prepare} checks a batch against all batches before it, including those queued in this turn. After the
- * write {@link #commit} applies the prepared changes; if the write fails, {@link #rollback} drops them.
+ * <p>Updates have two phases. {@link #prepare} validates a batch against all earlier batches, including batches that
+ * are queued but not yet written, and stages the changes. {@link #commit} applies the staged changes after the write
+ * succeeds, and {@link #rollback} discards them if the write fails.
  */
 public final class ProducerStates {
 
@@ -45,16 +47,22 @@ public final class ProducerStates {
     private record Transaction(long producerId, long firstOffset, long lastOffset, boolean aborted) {
     }
 
+    /** The state as of the last write, by producer id. */
     private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>();
+    /** Staged entries that include queued batches, by producer id. */
     private final Map<Long, ProducerEntry> prepared = new LinkedHashMap<>();
     private final List<ProducerEntry> preparedInOrder = new ArrayList<>(0);
+    /** The transactions that queued batches open or end, in log order. */
     private final List<Transaction> preparedTransactions = new ArrayList<>(0);
+    /** Open transactions, by first offset. */
     private final TreeMap<Long, Transaction> ongoing = new TreeMap<>();
+    /** Ended transactions whose markers are not yet below the high watermark, by first offset. */
     private final TreeMap<Long, Transaction> unreplicated = new TreeMap<>();
     private final EndTransactionMarkerReader marker = new EndTransactionMarkerReader();
 
     /** The offset of the loaded snapshot if it follows a marker, otherwise 0. */
     private long loadedMarkersBelow;
+    /** The number of staged entries for previously unknown producers. */
     private int newProducers;
     private long duplicateFirstOffset;
     private long duplicateLastOffset;
@@ -135,27 +143,28 @@ public final class ProducerStates {
                 : Sequences.follows(last, batch.baseSequence());
     }
 
-    /** Whether a producer has a transaction here in this epoch, written or queued in this turn. */
+    /** Whether the producer has an open transaction in this epoch, taking queued batches into account. */
     public boolean hasTransaction(long producerId, short producerEpoch) {
         ProducerEntry entry = known(producerId);
         return entry != null && entry.epoch == producerEpoch
                 && entry.transactionFirstOffset != ProducerEntry.NO_TRANSACTION;
     }
 
-    /** Whether a newer epoch of a producer is known, written or queued in this turn. */
+    /** Whether a newer epoch of the producer is known, taking queued batches into account. */
     public boolean isFenced(long producerId, short producerEpoch) {
         ProducerEntry entry = known(producerId);
         return entry != null && producerEpoch < entry.epoch;
     }
 
-    /** Whether a producer is known, written or queued in this turn. */
+    /** Whether the producer is known, taking queued batches into account. */
     public boolean isKnown(long producerId) {
         return known(producerId) != null;
     }
 
     /**
-     * Checks a marker whose epoch must be higher than that of the transaction (KIP-1228). A repeated marker is a {@link
-     * AppendStatus#DUPLICATE}: the coordinator repeats it until it gets the response (KAFKA-19999).
+     * Validates a transaction marker whose producer epoch must be higher than the transaction's epoch (KIP-1228). A
+     * repeated marker is a {@link AppendStatus#DUPLICATE}, because the coordinator retries until it receives a response
+     * (KAFKA-19999).
      */
     public AppendStatus checkRaisedEpoch(long producerId, short producerEpoch) {
         ProducerEntry entry = known(producerId);
@@ -210,7 +219,7 @@ public final class ProducerStates {
         return entry;
     }
 
-    /** The result of the first attempt, after {@link AppendStatus#DUPLICATE}. */
+    /** The result of the original append. Valid after {@link #prepare} returns {@link AppendStatus#DUPLICATE}. */
     public AppendResult duplicate() {
         return new AppendResult(AppendStatus.DUPLICATE, duplicateFirstOffset, duplicateLastOffset,
                 duplicateTimestampMs);
@@ -260,12 +269,12 @@ public final class ProducerStates {
     }
 
     /**
-     * Replaces the state by that of a snapshot. It is not usable if it has open transactions, and compaction may have
-     * removed the markers that have ended them.
+     * Replaces the state with a snapshot's entries. The snapshot is unusable if it contains open transactions whose
+     * markers may since have been removed by compaction.
      *
      * @param offset the snapshot's offset
      * @param compactedBelow compaction may have removed batches below it
-     * @return false if it is not usable; then there are no producers
+     * @return false if the snapshot is unusable, in which case the state is left empty
      */
     boolean load(List<ProducerEntry> entries, long offset, long compactedBelow) {
         clear();
@@ -293,9 +302,10 @@ public final class ProducerStates {
     }
 
     /**
-     * Removes producers without an open transaction that have been idle for {@code expirationNanos}. This time begins
-     * with the first call after their last batch, or after the start of the broker. Timestamps do not count, because
-     * those of old records would let a retry be appended again.
+     * Removes producers that have no open transaction and have been idle for {@code expirationNanos}. Idle time is
+     * measured from the first call to this method after the producer's last batch or after broker startup. Record
+     * timestamps are not used, because a producer that writes old timestamps would expire early and its retries would
+     * be appended twice.
      */
     public void expire(long nowNanos, long expirationNanos) {
         List<ProducerEntry> expired = new ArrayList<>(0);
@@ -323,8 +333,8 @@ public final class ProducerStates {
     }
 
     /**
-     * Whether {@link #firstUnstableOffset} may miss a transaction. A snapshot has none whose marker is written, even if
-     * that is above the high watermark.
+     * Whether {@link #firstUnstableOffset} may overlook a transaction. A snapshot omits every transaction whose marker
+     * has been written, even if the marker is still above the high watermark.
      */
     public boolean mayMissUncommittedMarker(long highWatermark) {
         return highWatermark < loadedMarkersBelow;
@@ -335,7 +345,7 @@ public final class ProducerStates {
         return ongoing.isEmpty() ? Long.MAX_VALUE : ongoing.firstKey();
     }
 
-    /** The timestamp of the last batch in the oldest open transaction; {@link Long#MAX_VALUE} without one. */
+    /** The timestamp of the last batch in the oldest open transaction, or {@link Long#MAX_VALUE} if none is open. */
     public long oldestTransactionMs() {
         ProducerEntry oldest = ongoing.isEmpty() ? null : producers.get(ongoing.firstEntry().getValue().producerId);
         return oldest == null ? Long.MAX_VALUE : oldest.lastTimestampMs;
@@ -358,7 +368,7 @@ public final class ProducerStates {
         return producers.size();
     }
 
-    /** The number of known producers, with the new ones that are queued in this turn. */
+    /** The number of known producers, including new producers whose batches are still queued. */
     public int sizeWithQueued() {
         return producers.size() + newProducers;
     }

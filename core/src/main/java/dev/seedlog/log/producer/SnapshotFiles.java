@@ -8,10 +8,10 @@ import dev.seedlog.log.segment.SegmentList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** The producer snapshots in a log's directory, known by their offsets. */
+/** Tracks the producer snapshot files in a partition directory by offset. */
 public final class SnapshotFiles {
 
-    /** Stands for no snapshot. */
+    /** Indicates that there is no snapshot. */
     static final long NONE = -1;
 
     private final Disk disk;
@@ -29,7 +29,7 @@ public final class SnapshotFiles {
         directory = newDirectory;
     }
 
-    /** A snapshot at this offset exists. */
+    /** Registers the snapshot file at this offset. */
     public void add(long offset) {
         offsets.add(offset);
     }
@@ -44,7 +44,7 @@ public final class SnapshotFiles {
         return offsets.contains(offset);
     }
 
-    /** Reads the snapshot at this offset, and returns whether it exists and has its checksum. */
+    /** Reads the snapshot at this offset, and returns whether it exists and its checksum is valid. */
     public boolean isValid(long offset) {
         try {
             byte[] bytes = contains(offset) ? SmallFiles.read(disk, path(offset)) : null;

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the damaged ranges of a log while it is loaded: those that a {@link DamageMarker} points to, and those that
- * recovery meets below the recovery point. These records were flushed, so no crash has torn them. Recovery skips the
- * ranges from then on.
+ * Locates corrupt ranges during log recovery, so that the remaining recovery steps can skip them. It verifies the
+ * segments named by a {@link DamageMarker}, and any segment in which recovery finds invalid data below the recovery
+ * point. Data below the recovery point was flushed, so invalid bytes there are corruption rather than a torn write.
  */
 final class DamageRecovery {
 
@@ -30,7 +30,7 @@ final class DamageRecovery {
     }
 
     /**
-     * Reads the markers, and deletes the producer snapshots that were made without damaged batches.
+     * Reads the marker files, and deletes any producer snapshots that were built while skipping corrupt batches.
      *
      * @return the base offset of the first segment whose indexes and producer state must be rebuilt, since its file may
      *     have been restored; {@link Long#MAX_VALUE} if there is none
@@ -55,7 +55,7 @@ final class DamageRecovery {
         return rebuildFrom;
     }
 
-    /** Does a part of the pending verifications; false if there is none, so that recovery can continue. */
+    /** Advances the pending verifications by one step. Returns false if none remain and recovery can continue. */
     boolean advance() {
         while (verification == null && examinedMarkers < markers.size()) {
             DamageMarker marker = markers.get(examinedMarkers++);
@@ -72,7 +72,7 @@ final class DamageRecovery {
         return true;
     }
 
-    /** Starts a verification if the check of a segment may have ended at damage. The check must then be repeated. */
+    /** Starts a verification if a segment check may have stopped at corruption. The check must then be repeated. */
     boolean verifyAfter(SegmentCheck check, Segment segment) {
         long nextBase = log.segments.endOffset(log.segments.floor(segment.baseOffset()), Long.MAX_VALUE);
         boolean isSuspect = check.problem() == null ? check.endOffset() > nextBase && nextBase <= tornFromOffset()
@@ -80,7 +80,7 @@ final class DamageRecovery {
         return isSuspect && verify(segment);
     }
 
-    /** Does a part of a replay, or of the verification of a segment that it has failed in; true if it is complete. */
+    /** Advances the producer replay, or the verification of a segment where it failed. Returns true when complete. */
     boolean advance(ProducerReplay replay) {
         try {
             if (advance() || !replay.advance()) {
@@ -111,7 +111,7 @@ final class DamageRecovery {
         return hints.clean() ? Long.MAX_VALUE : hints.recoveryPoint();
     }
 
-    /** Adds the marked holes whose segments have not been put back. All indexes must be complete. */
+    /** Restores the holes recorded by marker files, unless the segments are back. All indexes must be complete. */
     void addMarkedHoles() {
         for (DamageMarker marker : markers) {
             int number = log.segments.floor(marker.offset());
@@ -127,28 +127,28 @@ final class DamageRecovery {
         try {
             return segment.locate(offset, 0);
         } catch (CorruptFileException e) {
-            // The scrubber will find that damage. The hole is kept, because nothing shows that it is filled.
+            // The scrubber will find this corruption. Keep the hole, because there is no evidence that it was filled.
             return false;
         }
     }
 
-    /** Whether the last process knew of a hole that begins at this offset. Retention has not made that gap. */
+    /** Whether a marker file shows that the gap at this offset is lost data rather than the result of retention. */
     boolean isMarkedAsHole(long offset) {
         return markers.contains(new DamageMarker(DamageMarker.Kind.MISSING, offset));
     }
 
-    /** The offset of the first hole that the last process knew of; {@link Long#MAX_VALUE} if there is none. */
+    /** The first offset that a marker file records as missing, or {@link Long#MAX_VALUE} if there is none. */
     long firstMarkedHole() {
         return markers.stream().filter(marker -> marker.kind() == DamageMarker.Kind.MISSING)
                 .mapToLong(DamageMarker::offset).min().orElse(Long.MAX_VALUE);
     }
 
-    /** Whether the last process has left markers of damage. */
+    /** Whether the previous process left any corruption markers. */
     boolean hasMarkers() {
         return !markers.isEmpty();
     }
 
-    /** Removes the markers of damage that is gone, once the rebuilt indexes are in place. */
+    /** Deletes the markers for corruption that no longer exists. Called once the rebuilt indexes are in place. */
     void removeOutdatedMarkers() {
         if (hasMarkers()) {
             log.damage.markersFound(markers);

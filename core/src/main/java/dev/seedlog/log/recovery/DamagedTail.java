@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The part of a log after a damaged batch or a missing segment. Recovery truncates the log there; valid batches in
- * this part are set aside first, under names that Kafka and Seedlog ignore ({@link LogFileNames#straySegment}).
+ * Salvages valid batches from the tail of a log before recovery truncates it at an invalid batch or a missing segment.
+ * The batches are quarantined under file names that both Kafka and Seedlog ignore ({@link LogFileNames#straySegment}).
  *
- * <p>{@link #advance} finds them in slices and copies those that share a file with the log's last valid batch. When the
- * copies are durable, {@link #remove} takes the segments after it out of the log.
+ * <p>{@link #advance} searches the tail incrementally. Batches in the segment that will be truncated are copied to a
+ * separate file. Once that copy is durable, {@link #remove} quarantines or deletes each later segment.
  */
 final class DamagedTail {
 
@@ -38,9 +38,9 @@ final class DamagedTail {
     private long setAsideBytes;
 
     /**
-     * Creates a tail that is not searched yet.
+     * Prepares to search the tail of a log.
      *
-     * @param firstWhole the number of the first segment that is completely after the log's end
+     * @param firstWhole the index of the first segment that lies entirely beyond the log end
      * @param shared the segment that the log ends in
      * @param sharedPosition the position of the log's end in its file
      */
@@ -55,7 +55,7 @@ final class DamagedTail {
         searched.addAll(log.segments.all().subList(firstWhole, log.segments.size()));
     }
 
-    /** Does a part of the search, or of a copy; true if all is complete. */
+    /** Performs the next step of the search or copy, and returns true when both are complete. */
     boolean advance() {
         if (copy != null) {
             copyOn();
@@ -103,7 +103,7 @@ final class DamagedTail {
         return taken;
     }
 
-    /** Removes a segment after the log's end. It is set aside if it has a valid batch, and otherwise deleted. */
+    /** Removes a segment beyond the log end: quarantines it if it contains a valid batch, otherwise deletes it. */
     void remove(Segment segment) {
         if (kept.contains(segment)) {
             segment.setAside(ending);
@@ -117,12 +117,12 @@ final class DamagedTail {
         copies.forEach(DiskFile::close);
     }
 
-    /** The size of the files that are set aside; 0 if no batch after the log's end is valid. */
+    /** The total size of the quarantined files, or 0 if the tail contains no valid batch. */
     long setAsideBytes() {
         return setAsideBytes;
     }
 
-    /** Logs where and why the log ends, and what is set aside. */
+    /** Logs where and why the log is truncated, and what was quarantined. */
     void announce(long endOffset, String problem) {
         if (setAsideBytes > 0) {
             log.context.probes().hit("log.recovery.set-aside");

@@ -19,11 +19,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives up the damaged batches of a stopped replica, on an operator's order. Their offsets become a gap with a reason,
- * so the replica counts as whole, and the other replicas can fetch its log.
+ * Discards a replica's corrupt batches at an operator's request, while the broker is stopped. The discarded offsets are
+ * recorded as a legitimate gap, so the replica is considered intact again and other replicas can fetch from it.
  *
- * <p>A segment is replaced only when its damaged bytes are durable elsewhere, and the inventory allows the gap. After a
- * crash, each segment has all its damage or none of it.
+ * <p>A segment is replaced only after its corrupt bytes have been durably quarantined and the inventory permits the
+ * gap. Each segment is replaced atomically, so a crash leaves it either unchanged or fully rewritten.
  */
 public final class GiveUp {
 
@@ -35,7 +35,7 @@ public final class GiveUp {
     private final ArrayDeque<Consumer<DiskDone>> steps = new ArrayDeque<>();
 
     /**
-     * Finds the damage of a partition in a log directory, and changes nothing.
+     * Locates the corrupt ranges in a partition's log without modifying any files.
      *
      * @throws CorruptFileException if the log must be recovered first
      */
@@ -53,7 +53,7 @@ public final class GiveUp {
 
     private void examine(Segment segment) {
         List<DamagedRange> ranges = new ArrayList<>(segment.damage().ranges());
-        // The next batch shows where a range ends. Without it, offsets would be used again.
+        // Only a following batch reveals a range's end offset. Discarding a range without one would reuse offsets.
         if (ranges.removeIf(range -> range.endPosition() == segment.sizeBytes() && hasNoBatchAfter(segment))) {
             remaining.add("The last batch of the log is damaged. It can be given up once another batch follows it.");
         }
@@ -72,15 +72,15 @@ public final class GiveUp {
         return excisions.stream().flatMap(excision -> excision.ranges().stream()).toList();
     }
 
-    /** One sentence for each damage that {@link #execute} leaves as it is. */
+    /** Describes each problem that {@link #execute} will not fix, for display to the operator. */
     public List<String> remaining() {
         return remaining;
     }
 
     /**
-     * Removes the {@link #ranges}, of which there must be one. The broker must be stopped.
+     * Removes the {@link #ranges}, which must not be empty. The broker must be stopped.
      *
-     * @return the ending of the files with the set-aside bytes
+     * @return the file name suffix of the quarantined data
      */
     public String execute(DiskDone done) {
         String ending = log.context.newStrayEnding(log.directory(), "given-up");

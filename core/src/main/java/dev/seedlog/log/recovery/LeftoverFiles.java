@@ -30,11 +30,16 @@ final class LeftoverFiles {
     }
 
     /**
-     * Does the work that is possible before the directory is flushed. A compacted segment must not take its place while
-     * a power failure could restore one that it replaces, because both have the same offsets. A replaced segment must
-     * not be deleted while a power failure could undo the renaming of the new one: the process that renamed it may have
-     * been killed before it was durable. The {@code .cleaned} files show that a compaction is not complete, so they are
-     * deleted after its {@code .swap} files.
+     * Performs as much cleanup as is safe before the next directory flush. Three ordering rules apply:
+     *
+     * <ul>
+     *   <li>Replaced segments are deleted only after the {@code .swap} renames are durable. The previous process may
+     *       have crashed before flushing those renames.
+     *   <li>A compacted segment gets its final name only after those deletions are durable. Otherwise, a power failure
+     *       could leave two segments with the same offsets.
+     *   <li>An incomplete compaction's {@code .swap} files are deleted before its {@code .cleaned} files, because the
+     *       {@code .cleaned} files are what identifies it as incomplete.
+     * </ul>
      *
      * @param entries the content of the directory
      * @param namesDurable whether the directory was flushed since this process began to load the log

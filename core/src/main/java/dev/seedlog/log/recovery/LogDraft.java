@@ -19,8 +19,8 @@ import dev.seedlog.log.segment.SegmentSummary;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log as far as recovery knows it. The steps of one recovery fill it in, and it ends as a {@link RecoveredState},
- * which describes the fields.
+ * The mutable, partially built state of a log during recovery. The recovery steps fill it in, and it is finally
+ * converted to a {@link RecoveredState}, where the fields are documented.
  */
 final class LogDraft implements LogView {
 
@@ -35,10 +35,10 @@ final class LogDraft implements LogView {
     final SnapshotFiles snapshots;
     final DamagedRanges damage;
     Uuid topicId = Uuid.ZERO;
-    /** Null if it is lost, or older than Kafka's work. Then nothing is known about gaps and checksums. */
+    /** Null if the inventory is lost or Kafka has used the log since. Permitted gaps and checksums are then unknown. */
     @Nullable Inventory inventory;
     long epochsChecksum = Inventory.NO_CHECKSUM;
-    /** The leader epochs of the records below this offset have matched their checksum. */
+    /** The offset below which the leader epochs have been verified against the inventory's checksum. */
     long epochsCheckedBelow;
     long gapsBelow = Long.MAX_VALUE;
     long logStartOffset;

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first step of a recovery. It finds the segments by their names, reads the small files, and decides which segments
- * can be trusted without reading them.
+ * The first step of log recovery. Lists the segment files, reads the log's metadata files, and decides which segments
+ * can be trusted without being scanned.
  */
 final class LogListing {
 
@@ -77,7 +77,10 @@ final class LogListing {
         trustsAll = clean && untrustedFrom == Long.MAX_VALUE;
     }
 
-    /** A log has an inventory before it has a recovery point or a gap. Kafka does not keep it up to date. */
+    /**
+     * Reads the inventory, or deletes it as stale if Kafka used the log last. The inventory is written before a log
+     * gets a recovery point or an offset gap, so a log with recovery point 0 may not have the file yet.
+     */
     private void readInventory(boolean exists) {
         if (hints.lastRun().wasKafka()) {
             if (exists) {
@@ -98,7 +101,7 @@ final class LogListing {
     /** Returns false if the leader epochs must be rebuilt from the batches. */
     private boolean loadEpochs() {
         Inventory inventory = log.inventory;
-        // An inventory that lacks a flushed segment is an old one, and so are the epochs that match it.
+        // An inventory that omits a flushed segment is stale, and so is a leader epoch checkpoint that matches it.
         boolean isCurrent = inventory != null && baseOffsets.stream().skip(1)
                 .noneMatch(base -> base > inventory.lastBaseOffset() && base < hints.recoveryPoint());
         // If the log start is unknown, records may be served again after their epochs were removed.
@@ -112,7 +115,7 @@ final class LogListing {
         return true;
     }
 
-    /** Notes vanished first segments. */
+    /** Detects and reports segments that are missing from the start of the log. */
     private void noteMissingBeginning() {
         long startOffset = baseOffsets.isEmpty() ? Long.MAX_VALUE : expectedStart(baseOffsets.get(0));
         if (baseOffsets.isEmpty() || baseOffsets.get(0) <= startOffset) {
@@ -126,8 +129,9 @@ final class LogListing {
     }
 
     /**
-     * The offset where the log should begin. If retention deleted the first segments, the leader epochs begin at the
-     * remaining ones. Without the checkpoint of the log start, the inventory or the marker of a hole shows a loss.
+     * Returns the offset at which the log should start. If retention deleted the leading segments, the leader epoch
+     * cache starts at the remaining segments too. If the log start offset checkpoint is unavailable, the inventory or a
+     * missing-records marker is used to detect a loss.
      */
     private long expectedStart(long firstBaseOffset) {
         boolean wasDeleted = log.epochs.beginFrom(firstBaseOffset);
@@ -141,8 +145,8 @@ final class LogListing {
     }
 
     /**
-     * Deletes segments that are wholly below the log start, if a later segment reaches the log start and the inventory
-     * has that start too. Otherwise retention deletes them once the log is loaded.
+     * Deletes segments that lie entirely below the log start offset, provided that a later segment reaches that offset
+     * and the inventory confirms it. Otherwise, retention deletes them after the log is loaded.
      */
     private void deleteBelowStart() {
         long firstKept = hints.firstKept(baseOffsets, log.snapshots);
@@ -165,7 +169,7 @@ final class LogListing {
         return untrustedFrom;
     }
 
-    /** Whether the files are those of a clean shutdown, and no marker asks for a check. */
+    /** Whether the files were left by a clean shutdown and no marker file requires a rescan. */
     boolean trustsAll() {
         return trustsAll;
     }

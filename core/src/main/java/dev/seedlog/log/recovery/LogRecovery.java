@@ -23,27 +23,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads a log from its directory.
+ * Loads a log from its partition directory and restores it to a consistent state. Recovery must distinguish the normal
+ * effects of a crash, such as a torn write at the tail, from corruption or loss of data that was already durable.
  *
- * <p>After a clean shutdown, recovery trusts all files. After a crash, it checks all segments from the recovery point
- * on. The log ends at the first damaged batch, decreasing leader epoch or lost segment. Recovery truncates the log
- * there and flushes that before anything is appended. Damage below the recovery point is no torn write, because those
- * records were flushed: the log loads with a damaged range ({@link DamageRecovery}), except for the metadata log.
+ * <p>After a clean shutdown, the segments are trusted without a full scan. After a crash, recovery scans all segments
+ * from the recovery point onward. It truncates the log at the first invalid batch, decreasing leader epoch or lost
+ * segment, and flushes the truncation before anything is appended. Invalid data below the recovery point cannot be a
+ * torn write, because those records were flushed. In that case a partition replica is loaded with a corrupt range
+ * ({@link DamageRecovery}), while the metadata log or a future log fails to load.
  *
- * <p>Recovery deletes no valid batch, except below the log start. Valid batches after the log's end are set aside
- * ({@link DamagedTail}). If records are missing that a crash cannot take, the broker registers as one that lost data
- * ({@link Loss}, {@link MissingSegments}).
+ * <p>Recovery never deletes a valid batch unless it is below the log start offset. Valid batches beyond the truncation
+ * point are quarantined ({@link DamagedTail}). If records are missing that should have survived a crash, the broker
+ * reports data loss when it registers ({@link Loss}, {@link MissingSegments}).
  *
- * <p>This class orders the steps and waits for their flushes. {@link LogListing} and {@link SegmentRecovery} do the
- * work. The result is a {@link RecoveredState}: recovery never sees the state of a running log.
+ * <p>This class is the state machine that sequences the steps and waits for their flushes; {@link LogListing} and
+ * {@link SegmentRecovery} do the work. The result is handed over as a {@link RecoveredState}, so recovery never
+ * accesses the internal state of a running log.
  */
 public final class LogRecovery {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogRecovery.class);
 
     /**
-     * The next step. Each leads to the one below it; CHECKING leads to REPLAYING too. LISTING, CHECKING and SALVAGING
-     * may go to FLUSHING and back. FAILED is reached from all but READY.
+     * The recovery steps. The normal sequence is LISTING, OPENING, CHECKING, REPLAYING, FLUSHING, READY. If CHECKING
+     * finds an invalid tail, recovery moves to SALVAGING and then returns to CHECKING. LISTING, CHECKING and SALVAGING
+     * can each pause in FLUSHING. Any state except READY can move to FAILED.
      */
     public enum State {
         /** Reads the directory and deletes leftover files. */
@@ -52,7 +56,7 @@ public final class LogRecovery {
         OPENING,
         /** Reads the segments that are not trusted. */
         CHECKING,
-        /** Sets valid batches after the log's end aside, and truncates the log. */
+        /** Quarantines valid batches beyond the log end, and truncates the log. */
         SALVAGING,
         /** Rebuilds the producer state. */
         REPLAYING,
@@ -77,18 +81,20 @@ public final class LogRecovery {
     private final PartitionLog.Listener listener;
     private final Runnable onFlushed;
     private State state = State.LISTING;
+    /** The state to enter when FLUSHING completes. */
     private State afterFlushing = State.READY;
-    /** The directory was flushed. Set when that begins; nothing else happens before it ends. */
+    /** Whether the directory has been flushed. Set when the flush starts, since nothing else runs until it ends. */
     private boolean namesDurable;
     @LateInit
     private ProducerReplay replay;
+    /** The number of outstanding disk operations in FLUSHING, plus one. */
     private int flushing;
     @LateInit
     private PartitionLog loaded;
     private @Nullable RuntimeException failure;
 
     /**
-     * @param onFlushed called in the turn when {@link #advance()} can continue after {@link State#FLUSHING}
+     * @param onFlushed called when {@link #advance()} can continue after {@link State#FLUSHING}
      */
     public LogRecovery(LogLocation location, LogConfig config, RecoveryHints hints, TurnWrites turnWrites,
             PartitionLog.Listener listener, Runnable onFlushed) {
@@ -107,7 +113,7 @@ public final class LogRecovery {
     }
 
     /**
-     * Does a limited part of the work.
+     * Performs a bounded amount of recovery work.
      *
      * @return the next state. In FLUSHING, the caller waits for {@code onFlushed} before the next call
      */
@@ -188,9 +194,9 @@ public final class LogRecovery {
     }
 
     /**
-     * Flushes copies of batches, and records a loss of data durably, before recovery removes the evidence.
+     * Flushes the quarantine copies and durably records any data loss, before recovery removes the evidence.
      *
-     * @return false if there is nothing to wait for; else this state continues when all is durable
+     * @return false if there is nothing to wait for; otherwise the current state resumes once everything is durable
      */
     private boolean waitsForDisk(List<DiskFile> copies) {
         boolean notesLoss = missing.takeUnreportedLoss();
@@ -271,7 +277,7 @@ public final class LogRecovery {
         state = State.FLUSHING;
         afterFlushing = State.READY;
         if (changes.isTruncationMarked()) {
-            // The last process may have died before it flushed a truncation: a power cut must not undo it later.
+            // The previous process may have crashed before flushing a truncation. A power failure must not undo it.
             changes.onDirectoryChanged();
             changes.add(log.segments.active().file());
         }
@@ -282,12 +288,13 @@ public final class LogRecovery {
             log.context.checkpoints().checkpoint(log.partition, loaded.checkpointedOffsets(), this::onFlushed);
         }
         if (damage.hasMarkers()) {
-            // Restored batches may have corrected the epochs. Without the markers, no later start reads them again.
+            // Restored batches may have corrected the epochs. Persist them now, because the batches are not rescanned
+            // once the markers are removed.
             flushing++;
             log.epochs.store(log.context, log.directory, this::onFlushed);
         }
         if ((changes.isTruncationMarked() || damage.hasMarkers()) && log.inventory != null) {
-            // The inventory must not describe segments that get other records from now on, or other epochs.
+            // Update the inventory, so that it does not describe truncated segments or outdated leader epochs.
             flushing++;
             loaded.updateInventory(this::onFlushed);
         }
@@ -304,7 +311,7 @@ public final class LogRecovery {
 
     private RecoveredState result() {
         long recoveryPoint = listing.trustsAll() ? log.logEndOffset : Math.min(hints.recoveryPoint(), log.logEndOffset);
-        // A clean shutdown flushes nothing of a log that never had a record.
+        // A clean shutdown does not flush a log that has never had a record.
         boolean mayBeNew = !hints.clean() && hints.recoveryPoint() <= hints.logStartOffset() || log.logEndOffset == 0;
         List<Segment> sealed = segments.checked().stream().filter(segment -> segment != log.segments.active()).toList();
         return log.toState(recoveryPoint,
@@ -360,7 +367,10 @@ public final class LogRecovery {
         return failure;
     }
 
-    /** Sets whether other replicas exist. Otherwise an unreadable end fails the recovery, and is not truncated. */
+    /**
+     * Sets whether the partition has other replicas. If not, an unreadable tail fails recovery instead of being
+     * truncated.
+     */
     public void setReplicated(boolean isReplicated) {
         log.isReplicated = isReplicated;
     }

@@ -3,13 +3,14 @@ package dev.seedlog.log.recovery;
 import dev.seedlog.log.DamagedRanges;
 
 /**
- * Recovery's verdict on records that it does not find. A replica that hides a loss may be elected, and its followers
- * then truncate acknowledged records. A replica that reports each torn write is needlessly passed over in elections. So
- * recovery asks whether the end of the last process explains the finding. The first row that applies decides:
+ * Classifies records that recovery finds missing, to decide whether data loss must be reported. A replica that fails to
+ * report a loss could be elected leader, and its followers would then truncate acknowledged records. A replica that
+ * reports every torn write would be passed over in elections for no reason. Recovery therefore checks whether each
+ * finding can be explained by the way the previous process terminated. The first matching row applies:
  *
  * <table>
- * <caption>The verdict on a finding</caption>
- * <tr><th>finding</th><th>condition</th><th>verdict</th></tr>
+ * <caption>Classification of recovery findings</caption>
+ * <tr><th>finding</th><th>condition</th><th>result</th></tr>
  * <tr><td>VANISHED</td><td></td><td>UNEXPLAINED</td></tr>
  * <tr><td>any other</td><td>a truncation was pending</td><td>NONE</td></tr>
  * <tr><td>EMPTIED</td><td></td><td>SUSPECTED</td></tr>
@@ -23,23 +24,23 @@ import dev.seedlog.log.DamagedRanges;
  * <tr><td>MISSING</td><td>a power failure</td><td>NONE</td></tr>
  * </table>
  *
- * <p>For example, the checkpoints have the recovery point 10 and the high watermark 20. After a power failure, an end
- * at 25 is no loss, one at 15 is explained, and one at 5 is not. A kill leaves the page cache intact, so it does not
- * explain the end at 15 either.
+ * <p>For example, suppose the checkpointed recovery point is 10 and the high watermark is 20. After a power failure, a
+ * log end offset of 25 is classified as NONE, 15 as EXPLAINED, and 5 as UNEXPLAINED. After a process crash without a
+ * reboot, 15 is also UNEXPLAINED, because the page cache survives such a crash.
  */
 enum Loss {
     /** The log has all records that it is known to have committed or flushed. */
     NONE,
     /** Committed records may be gone, but a power failure or a deletion accounts for that. */
     EXPLAINED,
-    /** The files are not as the process has left them, but no checkpoint proves that records are gone. */
+    /** The files differ from what the process left behind, but no checkpoint proves that records were lost. */
     SUSPECTED,
-    /** Records are gone that no crash can take. The disk or an operator has removed them. */
+    /** Records are missing that should have survived the crash or shutdown, due to a disk fault or operator action. */
     UNEXPLAINED;
 
-    /** An observation of recovery. */
+    /** An observation made during recovery that may indicate data loss. */
     enum Finding {
-        /** A flushed segment, or a part of one, is gone, and nothing has deleted it. Or the end is unreadable. */
+        /** All or part of a flushed segment is unexpectedly missing, or the tail of the log is unreadable. */
         VANISHED,
         /** The log has no segment or no topic id. Only the metadata shows whether it ever had records. */
         EMPTIED,
@@ -52,7 +53,7 @@ enum Loss {
     }
 
     /**
-     * Looks a finding up in the table.
+     * Classifies a finding according to the table in the class comment.
      *
      * @param offset for END and MISSING, the first record that the log does not serve
      * @param wasTruncating whether a truncation was pending when the process died
@@ -81,7 +82,7 @@ enum Loss {
         return wasCommitted ? EXPLAINED : NONE;
     }
 
-    /** Whether the broker must register as one that lost data. */
+    /** Whether the broker must report data loss when it registers with the controller. */
     boolean isReportedForBroker() {
         return this == EXPLAINED || this == UNEXPLAINED;
     }

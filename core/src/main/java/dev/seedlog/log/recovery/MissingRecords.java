@@ -5,8 +5,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Collects the verdicts on the findings of one recovery. A {@link Loss} must be durable before recovery changes the
- * files that show it. Otherwise a second crash would leave a shorter log that looks whole.
+ * Collects the data loss detected while recovering one log. A {@link Loss} must be recorded durably before recovery
+ * modifies the files that reveal it. Otherwise, a second crash would leave a shortened log that appears intact.
  */
 final class MissingRecords {
 
@@ -32,17 +32,17 @@ final class MissingRecords {
         return truncating;
     }
 
-    /** Judges a finding whose verdict depends on no offset. */
+    /** Classifies and records a finding that does not depend on an offset. */
     void found(Loss.Finding finding) {
         found(finding, 0);
     }
 
-    /** Judges a finding about the records from an offset on. */
+    /** Classifies and records a finding about the records starting at {@code offset}. */
     void found(Loss.Finding finding, long offset) {
         losses.add(Loss.of(finding, offset, hints, truncating));
     }
 
-    /** Adds the missing end to an incomplete log. Returns whether its marker is new, and must be flushed. */
+    /** Marks the log as incomplete if the findings require it. Returns whether a new marker file must be flushed. */
     boolean mark(LogDraft log) {
         if (losses.stream().noneMatch(Loss::isReportedForReplica) || log.damage.isEndMissing()) {
             return false;
@@ -52,7 +52,7 @@ final class MissingRecords {
         return log.damage.isEndMissing();
     }
 
-    /** Whether the broker must register as one that lost data. Returns true at most once. */
+    /** Whether the broker must report data loss when it registers. Returns true at most once. */
     boolean takeUnreportedLoss() {
         boolean unreported = !isLossReported && losses.stream().anyMatch(Loss::isReportedForBroker);
         isLossReported |= unreported;

@@ -13,12 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the segments that have vanished from a log, or have lost batches. The log start offset or the {@link Inventory}
- * shows them, and so does a gap between two segments that neither a compaction nor a power failure explains.
+ * Detects segments that have disappeared from a log or have lost batches. The segments on disk are compared with the
+ * log start offset and the {@link Inventory}. An offset gap between two segments also indicates a loss, unless
+ * compaction or a power failure explains the gap.
  */
 final class MissingSegments {
 
-    /** The problem of a hole between two segments. */
+    /** The operator-facing description of records that are missing between two segments. */
     static final String PROBLEM = "their segments are missing or too short";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(MissingSegments.class);
@@ -41,19 +42,19 @@ final class MissingSegments {
         expected.add(baseOffset);
     }
 
-    /** Notes a segment that has not matched a summary, so that its end must be compared with the next segment. */
+    /** Registers a segment that the inventory has not confirmed. Its end offset is checked against the next segment. */
     void onUnconfirmed(Segment segment) {
         if (log.kind.isRepairable()) {
             unconfirmed.add(segment);
         }
     }
 
-    /** The offset below which a gap between two segments has a reason. */
+    /** The offset below which gaps between segments are legitimate. */
     long gapsBelow() {
         return log.inventory != null ? log.gapsBelow : log.config.compacts() ? Long.MAX_VALUE : hints.gapsBelow();
     }
 
-    /** Notes that the log should begin at this offset, before its first segment. Only a repair brings that back. */
+    /** Records that the log should start at this offset, before its first segment. Applies only to repairable logs. */
     void expectFirst(long startOffset) {
         expectedStart = log.kind.isRepairable() ? startOffset : Long.MAX_VALUE;
     }
@@ -63,7 +64,7 @@ final class MissingSegments {
         return Math.min(expectedStart, log.segments.first().baseOffset());
     }
 
-    /** Adds the hole before the first segment, if there is one. An empty segment without files stands for it. */
+    /** Records any missing range before the first segment, using an empty placeholder segment that has no files. */
     void addHoleAtStart() {
         long firstOffset = log.segments.first().baseOffset();
         if (expectedStart < firstOffset) {
@@ -73,9 +74,9 @@ final class MissingSegments {
     }
 
     /**
-     * Compares the expected segments with those of the log, once its end is known.
+     * Compares the expected segments with the actual segments, once the log end offset is known.
      *
-     * @throws CorruptFileException if the log is a copy that lacks one
+     * @throws CorruptFileException if a segment is missing from a log that is not repairable, such as a future log
      */
     void check() {
         unconfirmed.forEach(this::checkBatches);
@@ -99,7 +100,10 @@ final class MissingSegments {
         }
     }
 
-    /** Compares a closed segment with the next one. Where gaps have a reason, only its summary shows a loss. */
+    /**
+     * Checks that a sealed segment reaches the next segment's base offset. Where offset gaps are legitimate, only the
+     * segment's inventory summary can reveal lost batches.
+     */
     private void checkBatches(Segment segment) {
         int number = log.segments.floor(segment.baseOffset());
         if (number < 0 || log.segments.get(number) != segment || segment == log.segments.active()) {
@@ -111,7 +115,7 @@ final class MissingSegments {
             return;
         }
         if (!segment.damage().ranges().isEmpty()) {
-            // A file that ends inside a batch shows as damage, but it has lost records like one with a hole.
+            // A file cut off in the middle of a batch is detected as corruption, but it has also lost records.
             if (summary != null && segment.sizeBytes() < summary.sizeBytes()) {
                 missing.found(Loss.Finding.VANISHED);
             }

@@ -6,7 +6,10 @@ import dev.seedlog.log.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The changes of a recovery that must be flushed before the log is used, and the marker of its truncation. */
+/**
+ * Tracks the file and directory changes made by recovery that must be flushed before the log is used. Also creates the
+ * truncation marker if recovery truncates the log.
+ */
 final class RecoveryChanges {
 
     private final LogDraft log;
@@ -57,7 +60,7 @@ final class RecoveryChanges {
         truncationMarked = true;
     }
 
-    /** Marks the log as being truncated: if this process dies too, the next one flushes the truncation. */
+    /** Creates the truncation marker, so that the next process flushes the truncation if this process also crashes. */
     void beforeTruncation() {
         directoryChanged = true;
         if (!truncationMarked) {
@@ -66,7 +69,7 @@ final class RecoveryChanges {
         }
     }
 
-    /** Whether this process or the last one has begun a truncation. */
+    /** Whether this process or the previous process started a truncation. */
     boolean isTruncationMarked() {
         return truncationMarked;
     }

@@ -7,34 +7,35 @@ import dev.seedlog.log.producer.SnapshotFiles;
 import java.util.List;
 
 /**
- * The checkpointed offsets of a log, and how the last process ended. Recovery starts from them.
+ * The inputs to log recovery: the log's checkpointed offsets and how the previous process terminated.
  *
  * @param recoveryPoint all records below it are flushed; 0 if unknown
  * @param logStartOffset the first offset that may be read; 0 if unknown
  * @param highWatermark the high watermark; 0 if unknown
- * @param startKnown whether this log start is certain: a checkpoint has it, or nothing of the log was durable yet
+ * @param startKnown whether the log start offset is reliable, because it was checkpointed or the log had no durable
+ *     data yet
  * @param compactedBelow the end of the compacted part, where offsets may be missing; {@link #NOT_KNOWN} if it is
  *     unknown
  * @param pointsKnown whether the recovery points of the directory could be read
- * @param lastRun how the last process has left the log
+ * @param lastRun how the previous process terminated
  */
 public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWatermark, boolean startKnown,
         long compactedBelow, boolean pointsKnown, LastRun lastRun) {
 
     /** It is unknown whether the log was ever compacted, and up to which offset. */
     public static final long NOT_KNOWN = Long.MAX_VALUE;
-    /** The most offsets that a power failure can remove. Older records were flushed long before. */
+    /** The largest offset gap attributed to a power failure. Older records would have been flushed long before. */
     private static final long MAX_OFFSETS_LOST = Integer.MAX_VALUE / 2;
     /** Nothing is known, so recovery reads and checks the whole log. */
     public static final RecoveryHints UNKNOWN =
             new RecoveryHints(0, 0, 0, false, NOT_KNOWN, false, new LastRun(false, false, true));
 
     /**
-     * The end of the last process that used a log.
+     * Describes the previous process that used a log, and how it terminated.
      *
-     * @param clean whether its shutdown was clean, so that the whole log is flushed
-     * @param machineWasBooted whether the machine was rebooted since, so that unflushed records may be lost
-     * @param wasKafka whether it was Kafka, so that only Kafka's files are up to date
+     * @param clean whether the process shut down cleanly, so that the entire log is flushed
+     * @param machineWasBooted whether the host has rebooted since, so that unflushed records may be lost
+     * @param wasKafka whether the process was Apache Kafka, in which case Seedlog-specific files are stale
      */
     public record LastRun(boolean clean, boolean machineWasBooted, boolean wasKafka) {
     }
@@ -48,14 +49,14 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
         return lastRun.machineWasBooted;
     }
 
-    /** The end of the records that a crash cannot remove, because they were committed or flushed. */
+    /** The offset below which the checkpoints show that records were committed or flushed. */
     long heldUpTo() {
         return Math.max(recoveryPoint, highWatermark);
     }
 
     /**
-     * Whether the files are those of the clean shutdown, which writes a producer snapshot at the log's end. A copy that
-     * an operator took earlier may lack the leader epochs and the index entries of its last records.
+     * Whether the files really come from the clean shutdown, which writes a producer snapshot at the log end offset.
+     * Files restored from an earlier backup may be missing the leader epochs and index entries for their last records.
      */
     boolean wasClosed(SnapshotFiles snapshots) {
         return clean() && (recoveryPoint <= 0 || snapshots.contains(recoveryPoint));
@@ -93,12 +94,14 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     }
 
     /**
-     * The end of the part where compaction may have removed records. This part only has committed records. An ISR
-     * member that is truncated after it must keep its records, because it may be elected before it fetches again.
+     * Returns the offset below which compaction may have removed records. Only committed records are compacted. The
+     * bound matters because truncating below it discards the entire log. An ISR member that truncates above it must
+     * keep its records, because it may be elected leader before it fetches again.
      *
-     * <p>If the checkpoint has an offset after the log's end, the compacted records were truncated, or belonged to an
-     * earlier log of this name. But the copy of a log may end before the offset, which is that of the original. A power
-     * failure may also have removed the end of a compacted part.
+     * <p>If the cleaner checkpoint is beyond the log end offset, the compacted records were normally truncated or
+     * belonged to an earlier log with the same name, and the result is 0. There are two exceptions, in which the entire
+     * log counts as compacted: a future log may not have caught up with the source log's checkpoint, and a power
+     * failure may have removed the end of the compacted range.
      */
     long maybeCompactedBelow(LogDraft log) {
         if (compactedBelow == NOT_KNOWN) {
@@ -116,27 +119,29 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     }
 
     /**
-     * The offset below which a log that is not compacted now may have gaps between segments. If it is unknown whether
-     * it ever was compacted, a power failure is the more likely reason for a gap.
+     * The offset below which a log that is not currently configured for compaction may have gaps between segments. If
+     * the compaction history is unknown and the host has rebooted, a power failure is the more likely cause of a gap.
      */
     long gapsBelow() {
         return compactedBelow == NOT_KNOWN && machineWasBooted() ? 0 : compactedBelow;
     }
 
     /**
-     * Whether recovery may skip the segments below the recovery point. If the log start is unknown, it has to look for
-     * a gap among them, unless compaction may have caused one anywhere.
+     * Whether recovery may skip the segments below the recovery point. If the log start offset is unknown, recovery
+     * must scan them for gaps, unless compaction could have left gaps anywhere.
      */
     boolean maySkipFlushed(LogConfig config) {
         return pointsKnown && (startKnown || config.compacts() || gapsBelow() == NOT_KNOWN);
     }
 
     /**
-     * Whether the records before a segment were deleted, if there is a gap between them and the segment. If the log
-     * start is unknown, a gap among flushed records shows this: a power failure cannot cause one there. Compaction can.
+     * Given an offset gap before the segment at {@code baseOffset}, returns whether the earlier records had been
+     * deliberately deleted. If the log start offset is unknown, a gap among flushed records implies deletion, because a
+     * power failure cannot lose flushed records. This does not apply where compaction could have caused the gap.
      *
-     * <p>If checkpoints are lost, the latest producer snapshot shows how far the log was flushed, because it is written
-     * after the records below it. A truncation that was not complete may have left an outdated one.
+     * <p>If the checkpoints are lost, the latest producer snapshot shows how far the log was flushed, because a
+     * snapshot is written only after the records below it. Snapshots are ignored after an interrupted truncation, which
+     * may have left a stale snapshot.
      */
     boolean isDeletedBeforeHoleAt(long baseOffset, SnapshotFiles snapshots, boolean wasTruncating) {
         boolean isFlushed = baseOffset <= recoveryPoint
@@ -145,11 +150,11 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
     }
 
     /**
-     * Whether a power failure has removed a segment between {@code expectedOffset} and the segment at {@code
-     * baseOffset}. Compaction also causes gaps, but not above the recovery point. A segment may also begin far after
-     * the log's end, if the offset of its first batch was too large for the previous segment.
+     * Whether a power failure has removed a segment between {@code expectedOffset} and the segment at
+     * {@code baseOffset}. Compaction also causes gaps, but not above the recovery point. A segment may also begin far
+     * after the log's end, if the offset of its first batch was too large for the previous segment.
      *
-     * @param isCopy whether the log is a copy for another log directory. Then each gap counts, because the records can
+     * @param isCopy whether the log is a future log. If so, every gap counts as a lost segment, because the records can
      *     be copied again
      */
     boolean isSegmentLostBefore(long baseOffset, long expectedOffset, boolean isCopy) {
@@ -158,7 +163,7 @@ public record RecoveryHints(long recoveryPoint, long logStartOffset, long highWa
                 && (isCopy || pointsKnown && baseOffset > recoveryPoint && missing <= MAX_OFFSETS_LOST);
     }
 
-    /** The hints for a metadata log that Kafka has written, which keeps no checkpoints of it. */
+    /** The hints for a metadata log written by Kafka, which keeps no checkpoints for that log. */
     public static RecoveryHints ofKafkasMetadata() {
         return new RecoveryHints(LogOffsets.NOT_KNOWN, 0, 0, false, 0, false, new LastRun(false, false, true));
     }

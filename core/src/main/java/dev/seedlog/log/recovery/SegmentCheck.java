@@ -6,8 +6,8 @@ import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and checks all batches of a segment, and rebuilds its indexes and the leader epochs. It stops at the first
- * batch that is damaged or does not continue the previous one. It works in slices.
+ * Scans a segment incrementally during recovery, validating each batch and rebuilding the indexes and the leader epoch
+ * cache. The scan stops at the first batch that is corrupt or whose offset or leader epoch is out of sequence.
  */
 final class SegmentCheck {
 
@@ -46,7 +46,7 @@ final class SegmentCheck {
         segment.resetIndexes();
     }
 
-    /** Does a part of the work; true if it is complete. */
+    /** Performs the next step, and returns true when the check is complete. */
     boolean advance() {
         BatchScan scan = segment.scan(position, BatchScan.SCAN_BYTES);
         long sliceEnd = position + SLICE_BYTES;
@@ -100,7 +100,7 @@ final class SegmentCheck {
         return (int) position;
     }
 
-    /** Whether the segment does not continue the one before, so that the log ends before it. */
+    /** Whether the segment's base offset does not follow on from the previous segment, so the log ends before it. */
     boolean isMisplaced() {
         return misplaced;
     }

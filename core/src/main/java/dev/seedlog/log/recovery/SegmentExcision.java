@@ -16,8 +16,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Replaces a segment of a stopped log by a copy without its damaged ranges, and sets their bytes aside. A leader epoch
- * that begins in a range keeps an empty batch, because replicas derive their epochs from the batches (KIP-101).
+ * Rewrites a segment without its corrupt ranges while the broker is stopped, and quarantines the corrupt bytes. If a
+ * leader epoch starts within a removed range, an empty batch is written at that offset, because replicas build their
+ * leader epoch caches from the batches (KIP-101).
  *
  * @param ranges the ranges to remove, in ascending order
  */
@@ -26,11 +27,11 @@ record SegmentExcision(StoppedLog log, Segment segment, List<DamagedRange> range
     private static final int CHUNK_BYTES = 1_024 * 1_024;
 
     /**
-     * Writes the copy and the set-aside bytes, and adds their open files to {@code unflushed}. Recovery deletes a copy
-     * that has not replaced the segment.
+     * Writes the new segment file and the quarantine files, and adds the open files to {@code unflushed}. If the new
+     * file never replaces the segment, recovery deletes it.
      */
     void prepare(String strayEnding, List<DiskFile> unflushed) {
-        // The next start rebuilds the indexes and the producer state from this segment on.
+        // The marker makes the next recovery rebuild the indexes and producer state from this segment onward.
         new DamageMarker(DamageMarker.Kind.UNREPLAYED, segment.baseOffset()).put(log.context.disk(), log.directory());
         DiskFile copy = SmallFiles.recreate(log.context.disk(), path(segment.baseOffset()) + LogFileNames.CLEANED);
         unflushed.add(copy);
@@ -40,7 +41,8 @@ record SegmentExcision(StoppedLog log, Segment segment, List<DamagedRange> range
             appendEpochStarts(copy, range);
             position = range.endPosition();
             if (!range.isHole()) {
-                // Two ranges may begin at one offset, if the first one has no offsets.
+                // The file may already exist: two ranges have the same start offset if the first range covers no
+                // offsets.
                 DiskFile aside = log.context.disk().open(path(range.startOffset()) + strayEnding, OpenMode.CREATE);
                 unflushed.add(aside);
                 append(aside, range.startPosition(), range.endPosition());

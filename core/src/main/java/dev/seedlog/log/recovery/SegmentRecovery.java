@@ -14,19 +14,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the segments of a log, checks those that are not trusted, and removes those that are not part of the log. The
- * checks find the log end.
+ * Determines the log end offset during recovery. Opens the log's segments, scans the segments that cannot be trusted,
+ * and removes the segments that lie below the log start offset or beyond the end of the valid data.
  */
 final class SegmentRecovery {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SegmentRecovery.class);
     private static final int SEGMENTS_IN_SLICE = 16;
 
-    /** The result of a part of the checks. */
+    /** The result of one call to {@link SegmentRecovery#check()}. */
     enum Step {
         /** The checks continue. */
         MORE,
-        /** The log ends before its files do. */
+        /** The valid data ends before the end of the files, so the tail must be truncated. */
         DAMAGED_TAIL,
         /** The log end is known. */
         DONE
@@ -40,7 +40,7 @@ final class SegmentRecovery {
     private final DamageRecovery damage;
     private final RecoveryChanges changes;
     private final List<Segment> distrusted = new ArrayList<>(1);
-    /** Distrusted segments below the recovery point: their new indexes are written beside the old ones. */
+    /** Untrusted segments below the recovery point, whose indexes are rebuilt under temporary names. */
     private final List<Segment> indexedAside = new ArrayList<>(0);
     /** Segments below the log start that were taken out of the log. */
     private final List<Segment> belowStart = new ArrayList<>(0);
@@ -91,7 +91,7 @@ final class SegmentRecovery {
         return true;
     }
 
-    /** Reads the log end after a clean shutdown. No checksum was checked, so it must be the checkpointed one. */
+    /** Reads the log end offset after a clean shutdown. No CRC is verified, so the offset must match the checkpoint. */
     private void readEndOffset() {
         Segment active = log.segments.active();
         long maxTimestampMs = active.maxTimestampMs();
@@ -104,7 +104,7 @@ final class SegmentRecovery {
         }
     }
 
-    /** Does a part of the checks. */
+    /** Performs the next step of scanning the untrusted segments. */
     Step check() {
         if (damage.advance()) {
             return Step.MORE;
@@ -147,7 +147,7 @@ final class SegmentRecovery {
         return Step.MORE;
     }
 
-    /** Whether the segments before this one were deleted, and a power cut brought some of them back. */
+    /** Whether the preceding segments had been deleted and only reappeared because of a power failure. */
     private boolean followsDeleted(Segment segment) {
         return followsChecked(segment) && !log.config.compacts() && checkedEndOffset < segment.baseOffset()
                 && !damage.isMarkedAsHole(checkedEndOffset)
@@ -186,12 +186,12 @@ final class SegmentRecovery {
         long startOffset = missingSegments.startOffset();
         if (segment == log.segments.first() && startOffset < expected
                 && (missing.isTruncationPending() || !survivesCrash(startOffset))) {
-            // A crash has taken the first segment, or has interrupted the removal of all. The log ends at its start.
+            // A crash lost the first segment or interrupted a full truncation. The log ends at its start offset.
             return new SegmentCheck(log, segment, startOffset, false, gapsBelow, true);
         }
         if (segment.baseOffset() > Math.max(expected, gapsBelow) && hints.survivesCrash(segment.baseOffset() - 1)
                 && log.kind.isRepairable()) {
-            // The gap is a hole, and the log continues after it.
+            // A crash cannot explain this gap, so treat it as missing records and keep the segments after it.
             expected = segment.baseOffset();
         }
         boolean epochsUncertain = segment.baseOffset() >= listing.untrustedFrom();
@@ -199,12 +199,15 @@ final class SegmentRecovery {
                 hints.isSegmentLostBefore(segment.baseOffset(), expected, log.kind == LogKind.COPY));
     }
 
-    /** Whether a crash cannot take a record. Without the recovery point, the inventory still shows what was flushed. */
+    /**
+     * Whether a record must have survived the crash. If the recovery point is lost, the inventory still shows what was
+     * flushed.
+     */
     private boolean survivesCrash(long offset) {
         return hints.survivesCrash(offset) || log.inventory != null && offset < log.inventory.lastBaseOffset();
     }
 
-    /** The log ends in this segment, or before it if the segment does not continue the one before. */
+    /** Prepares to truncate the log within this segment, or before it if its base offset is out of sequence. */
     private void beginTruncation(Segment segment) {
         if (hints.clean() || requireCheck().endOffset() < hints.recoveryPoint()) {
             throw new CorruptFileException(segment.file().path(), "at position " + requireCheck().position()
@@ -220,7 +223,7 @@ final class SegmentRecovery {
                 : new DamagedTail(log, number + 1, segment, requireCheck().position());
     }
 
-    /** No crash makes a sector unreadable, so invalid bytes at the end may hide acknowledged records. */
+    /** Handles bad sectors in the tail. A crash cannot cause them, so they may hide acknowledged records. */
     private void checkUnreadableEnd(Segment segment) {
         if (log.context.badSectors().wereFoundIn(segment.file().path())) {
             if (!log.isReplicated) {
@@ -278,8 +281,8 @@ final class SegmentRecovery {
     }
 
     /**
-     * Removes a segment below the log start. If the log start is doubtful, because its checkpoint is lost or behind the
-     * log's end, the segment is set aside, unless a truncation was pending.
+     * Removes a segment below the log start offset. If that offset is unreliable, because its checkpoint is lost or it
+     * lies beyond the log end offset, the segment is quarantined rather than deleted, unless a truncation was pending.
      */
     private void discard(Segment segment, boolean startIsDoubtful) {
         if (startIsDoubtful && !missing.isTruncationPending() && segment.sizeBytes() > 0) {
@@ -292,7 +295,7 @@ final class SegmentRecovery {
         }
     }
 
-    /** Replaces all segments by an empty one, because no record is at or after the log start. */
+    /** Replaces all segments with an empty segment, because no record is at or above the log start offset. */
     void replaceAllByEmpty() {
         changes.beforeTruncation();
         replaceIndexes();
@@ -312,7 +315,7 @@ final class SegmentRecovery {
         return distrusted;
     }
 
-    /** The replay of the producers has rebuilt the transaction indexes of the checked segments. */
+    /** Called after producer state replay has rebuilt the transaction indexes of the scanned segments. */
     void onProducersReplayed() {
         for (Segment segment : distrusted) {
             segment.onTransactionsFound();
@@ -323,7 +326,7 @@ final class SegmentRecovery {
         }
     }
 
-    /** Puts the indexes that were written beside the old ones into their place. */
+    /** Renames the rebuilt indexes over the old indexes. */
     void replaceIndexes() {
         indexedAside.forEach(segment -> segment.indexes().replaceOld());
         indexedAside.clear();
@@ -343,7 +346,7 @@ final class SegmentRecovery {
         return requireNonNull(check);
     }
 
-    /** The damaged tail, once it has been found. */
+    /** The invalid tail. Call only after it has been found. */
     private DamagedTail requireTail() {
         return requireNonNull(tail);
     }

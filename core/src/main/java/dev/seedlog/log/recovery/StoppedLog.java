@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A log as a tool reads it, without recovery and without changing a file. It knows the marked damage. */
+/**
+ * A read-only view of a log for offline tools. It opens the log without running recovery or modifying any file, and
+ * locates corruption in the segments that the broker has marked as corrupt.
+ */
 final class StoppedLog implements LogView {
 
     private static final int MAX_OPEN_FILES = 16;
@@ -31,7 +34,7 @@ final class StoppedLog implements LogView {
     final LogContext context;
     final LogContents contents;
     final List<DamageMarker> markers;
-    /** Null if it is lost. Then recovery accepts any gap. */
+    /** Null if the inventory is lost, in which case recovery accepts any offset gap. */
     final @Nullable Inventory inventory;
     private final String directory;
     private final List<String> names;
@@ -48,7 +51,7 @@ final class StoppedLog implements LogView {
         this.inventory = Inventory.read(env.disk(), directory);
     }
 
-    /** Whether a compaction was replacing segments, so that only recovery can tell which ones count. */
+    /** Whether a compaction's segment swap was interrupted, so that only recovery can tell which segments are valid. */
     boolean isSwapping() {
         return names.stream().anyMatch(name -> name.endsWith(LogFileNames.SWAP));
     }
@@ -104,7 +107,7 @@ final class StoppedLog implements LogView {
         return Long.MAX_VALUE;
     }
 
-    /** Always true, so that finding damage writes no marker. */
+    /** Always true, so that detecting corruption does not write marker files. */
     @Override
     public boolean isClosed() {
         return true;
@@ -115,13 +118,16 @@ final class StoppedLog implements LogView {
         return inventory == null ? Long.MAX_VALUE : inventory.gapsBelow();
     }
 
-    /** The file of the leader epochs may be older than the last batches. */
+    /** Always -1, because the leader epoch checkpoint may be older than the last batches. */
     @Override
     public int certainEpochOf(long offset) {
         return -1;
     }
 
-    /** Rejects each use: the checkpoints belong to the broker, and reading segments needs none. */
+    /**
+     * A stub that throws on every call. Only the broker may use the checkpoints, and reading segments does not need
+     * them.
+     */
     private static final class NoCheckpoints implements DirectoryCheckpoints {
         @Override
         public void checkpoint(TopicPartition partition, LogOffsets offsets, DiskDone done) {

@@ -1,7 +1,7 @@
 /**
- * Loading a log from its directory, after a clean shutdown or a crash. Begin with
- * {@link dev.seedlog.log.recovery.LogRecovery}. {@link dev.seedlog.log.recovery.GiveUp} removes damage from the log of
- * a stopped broker.
+ * Loads a log from its partition directory after a clean shutdown or a crash. Start reading at
+ * {@link dev.seedlog.log.recovery.LogRecovery}. {@link dev.seedlog.log.recovery.GiveUp} discards corrupt batches from a
+ * log while the broker is stopped.
  */
 @NullMarked
 package dev.seedlog.log.recovery;

@@ -5,9 +5,9 @@ package dev.seedlog.log.segment;
  * marker at {@code lastOffset}.
  *
  * @param producerId the producer of the transaction
- * @param firstOffset its first record
- * @param lastOffset its abort marker
- * @param lastStableOffset the last stable offset when it was aborted, where a search for aborted transactions may end
+ * @param firstOffset the offset of the transaction's first record
+ * @param lastOffset the offset of the abort marker
+ * @param lastStableOffset the last stable offset at the time of the abort, which lets index searches stop early
  */
 public record AbortedTransaction(long producerId, long firstOffset, long lastOffset, long lastStableOffset) {
 }

@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads whole batches of a segment, some at a time. */
+/** Reads a segment into memory in chunks, each containing at least one complete batch. */
 public final class BatchChunks {
 
     private static final int CHUNK_BYTES = 128 * 1_024;
@@ -18,16 +18,16 @@ public final class BatchChunks {
     private @Nullable UnsafeBuffer chunk;
 
     /**
-     * Loads the batches from {@code position} on: the first one of any size, and further ones that fit into the buffer.
-     * The last one may be incomplete. They are valid until the next call.
+     * Loads batches starting at {@code position}. The first batch is loaded in full regardless of size, followed by as
+     * much data as fits in the buffer, so the last batch may be partial. The data is valid until the next call.
      *
-     * @throws CorruptFileException if there is no batch
+     * @throws CorruptFileException if the file is shorter than expected
      */
     public BatchCursor load(Segment segment, int position) {
         return requireNonNull(tryLoad(segment, position, sizeBytes -> true));
     }
 
-    /** Like {@link #load}, but returns null if a batch needs a buffer of its own whose size is denied. */
+    /** Like {@link #load}, but returns null if {@code mayAllocate} rejects the buffer needed for an oversized batch. */
     public @Nullable BatchCursor tryLoad(Segment segment, int position, IntPredicate mayAllocate) {
         int left = segment.sizeBytes() - position;
         if (chunk == null) {

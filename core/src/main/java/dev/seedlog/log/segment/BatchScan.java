@@ -10,14 +10,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the batches of a segment, through a buffer of limited size. It checks all values before it uses them.
- * All logs of a shard share one instance, and use it one after the other within a turn.
+ * Iterates over the batches in a segment file using a bounded buffer. Header fields are validated before use, because
+ * the file may be corrupt. A shard's logs in one log directory share a single instance, so a scan position is valid
+ * only until the next use and must not be kept across event loop iterations.
  */
 public final class BatchScan {
 
     /** The result of a step. */
     public enum Step {
-        /** A plausible header: {@link #batch()}. Its batch is within the range. */
+        /** Found a plausible header, available as {@link #batch()}, whose batch fits within the scanned range. */
         BATCH,
         /** The end of the range. */
         END,
@@ -68,7 +69,7 @@ public final class BatchScan {
         return this;
     }
 
-    /** Lets this scan pass over the known damage of its segment. */
+    /** Makes this scan skip the segment's known corrupt ranges. */
     public BatchScan skipping(SegmentDamage damage) {
         skipped = damage.ranges().isEmpty() ? null : damage;
         return this;
@@ -116,7 +117,7 @@ public final class BatchScan {
         return Step.INVALID;
     }
 
-    /** Whether the checksum of the current batch is valid. It stays the current one. */
+    /** Verifies the current batch's CRC without advancing the scan. */
     public boolean isCrcValid() {
         return isCrcValidUpTo(nextPosition);
     }
@@ -160,7 +161,7 @@ public final class BatchScan {
         }
         windowAt = from;
         windowBytes = 0;
-        // A file that was cut while it was open has zeros there, which no check accepts.
+        // If the file was truncated while open, fill the missing bytes with zeros, which fail validation.
         int read = file.read(from, window, 0, wanted);
         window.setMemory(read, wanted - read, (byte) 0);
         windowBytes = wanted;

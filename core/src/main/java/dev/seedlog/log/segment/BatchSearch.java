@@ -5,8 +5,8 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the next valid batch in a segment after invalid bytes. The damage hides where batches begin, so it tries each
- * byte. It works in slices.
+ * Finds the next valid batch after a corrupt region in a segment. Batch boundaries are unknown after corruption, so the
+ * search tries every byte position. It runs incrementally.
  */
 public final class BatchSearch {
 
@@ -30,7 +30,7 @@ public final class BatchSearch {
         this.window = new UnsafeBuffer(new byte[Math.min(SLICE_BYTES, segment.sizeBytes() - from)]);
     }
 
-    /** Searches a part; true if the search has ended. */
+    /** Searches the next slice of the file, and returns true when the search is finished. */
     public boolean advance() {
         int read = (int) Math.min(window.capacity(), segment.sizeBytes() - position);
         if (read < RecordBatch.HEADER_SIZE_BYTES) {
@@ -47,7 +47,9 @@ public final class BatchSearch {
         return false;
     }
 
-    /** Excludes nearly all positions without another read, because the offset of a batch must fit to its segment. */
+    /**
+     * A cheap filter that rules out most positions without I/O, using the magic byte and the segment's offset range.
+     */
     private boolean mayBeBatch(int at) {
         long offsetInSegment = window.getLong(at, ByteOrder.BIG_ENDIAN) - segment.baseOffset();
         return window.getByte(at + MAGIC_AT) == RecordBatch.MAGIC && offsetInSegment >= 0
@@ -64,7 +66,7 @@ public final class BatchSearch {
         return position;
     }
 
-    /** The position of the batch, or {@link #NONE}. If a batch was found, it is the scan's current one. */
+    /** The position of the valid batch, or {@link #NONE}. If a batch was found, the scan is positioned at it. */
     public long found() {
         return found;
     }

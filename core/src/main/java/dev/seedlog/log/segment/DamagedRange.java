@@ -1,13 +1,14 @@
 package dev.seedlog.log.segment;
 
 /**
- * Records that a log should have and cannot read: damaged bytes in a segment, or a hole, which has no bytes.
+ * A range of offsets that a log should contain but cannot read. The range is either a region of corrupt bytes in a
+ * segment, or a hole: records that are missing from the files altogether.
  *
- * @param startOffset the end of the valid batches before it
- * @param endOffset the start of the valid batches after it, or the end of the log
- * @param startPosition the start of the damaged bytes in the segment's file
- * @param endPosition their end; equal to {@code startPosition} for a hole
- * @param problem what is wrong, for the operator
+ * @param startOffset the offset after the last valid batch before the range
+ * @param endOffset the base offset of the first valid batch after the range, or the log end offset
+ * @param startPosition the position of the first corrupt byte in the segment file
+ * @param endPosition the position after the last corrupt byte; equal to {@code startPosition} for a hole
+ * @param problem a description of the problem for the operator
  */
 public record DamagedRange(long startOffset, long endOffset, int startPosition, int endPosition, String problem) {
 
@@ -16,12 +17,12 @@ public record DamagedRange(long startOffset, long endOffset, int startPosition, 
         return startPosition == endPosition;
     }
 
-    /** The number of damaged bytes. */
+    /** The number of corrupt bytes. */
     public int sizeBytes() {
         return endPosition - startPosition;
     }
 
-    /** Whether it has an offset from {@code from} up to {@code to}, exclusive. */
+    /** Whether this range contains any offset in {@code [from, to)}. */
     public boolean overlaps(long from, long to) {
         return Math.max(from, startOffset) < Math.min(to, endOffset);
     }

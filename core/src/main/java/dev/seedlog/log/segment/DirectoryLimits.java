@@ -4,16 +4,16 @@ import dev.seedlog.base.HeapShare;
 import dev.seedlog.env.Shards;
 
 /**
- * The limits of one shard in one log directory.
+ * The resource limits for one shard's logs in one log directory.
  *
- * @param files the file descriptors
- * @param segmentHeapBytes the heap above which small segments do not roll
- * @param reserveBytes the free space that records leave, or {@link DirectorySpace#DERIVED_RESERVE}
- * @param writers the shards times the log directories, all of which may write to one volume
+ * @param files the file descriptor limits
+ * @param segmentHeapBytes the heap budget for segments; small segments stop rolling once it is exhausted
+ * @param reserveBytes the amount of disk space to keep free, or {@link DirectorySpace#DERIVED_RESERVE}
+ * @param writers the number of shards times the number of log directories, all of which may share one volume
  */
 public record DirectoryLimits(FileLimits files, long segmentHeapBytes, long reserveBytes, int writers) {
 
-    /** The limits of the only shard and directory of a process with the default memory and no reserve. */
+    /** Limits for a process with a single shard and log directory, default memory, and no disk space reserve. */
     public static DirectoryLimits ofOpenFiles(int maxOpenFiles) {
         return new DirectoryLimits(new FileLimits(Integer.MAX_VALUE, maxOpenFiles),
                 HeapShare.SEGMENTS.of(Shards.DEFAULT_MEMORY_BYTES), 0, 1);

@@ -7,32 +7,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The free space of a log directory, as one shard knows it. A failed write takes the directory offline, so large
- * writers ask here first. They leave a <i>reserve</i> ({@code seedlog.disk.reserve.bytes}) to the small writes that
- * keep a node working:
+ * Tracks a log directory's free disk space on one shard, to keep the disk from filling up. A failed write takes the
+ * directory offline, so code that writes large amounts of data must first request space here. This keeps a
+ * <i>reserve</i> ({@code seedlog.disk.reserve.bytes}) available for the small writes that the node needs to keep
+ * running. There are three free space thresholds:
  *
- * <pre>
- * free space, in reserves
- *   above 1.25   moves and refetches may begin ({@link #hasSpare}); a shortage ends
- *   below 1      the directory {@linkplain #isShort is short of room}: its replicas hand over, or reject producers
- *   below 0.5    only metadata, commits, markers and checkpoints are written ({@link #tryTake})
- * </pre>
+ * <ul>
+ *   <li>Below the reserve, the directory is {@linkplain #isShort low on disk space}. Its replicas hand over leadership
+ *       or reject produce requests.
+ *   <li>Below half the reserve, only metadata, commits, markers and checkpoints are written ({@link #tryTake}).
+ *   <li>Above 1.25 times the reserve, the low-space state ends, and log moves and repair fetches may start
+ *       ({@link #hasSpare}).
+ * </ul>
  *
- * <p>Shards share no account, and several directories may be on one volume. Only the file system sees all writers. So
- * each takes a small credit between two measurements, and all credits of a node add up to a quarter of the reserve.
+ * <p>Shards do not share a counter, and several log directories may be on the same volume, so only the file system sees
+ * all writes. Each instance may therefore write only a small credit before it measures the free space again. Together,
+ * the credits on a node add up to a quarter of the reserve.
  */
 public final class DirectorySpace {
 
-    /** The reserve follows the size of the volume. */
+    /** Indicates that the reserve is derived from the volume size. */
     public static final long DERIVED_RESERVE = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectorySpace.class);
     private static final long MAX_DERIVED_BYTES = 1L << 30;
     private static final int DERIVED_PART = 10;
     private static final int MARGIN_PART = 4;
-    /** The blocks of the indexes, the snapshot and the checkpoints that follow a roll. */
+    /** The estimated disk space for the indexes, producer snapshot and checkpoints written after a roll. */
     private static final int ROLL_BYTES = 8 * 4_096;
-    /** Rolls leave this part of the reserve, which is less than the ballast. */
+    /** Rolls must leave the reserve divided by this number free, which is less than the size of the ballast file. */
     private static final int ROLL_FLOOR_PART = 64;
 
     private final Disk disk;
@@ -41,11 +44,13 @@ public final class DirectorySpace {
     private Runnable onChange = () -> {};
     private long totalBytes;
     private long reserveBytes;
-    /** The last measurement, less the bytes that were taken and are not part of it. */
+    /** The last measured free space, minus the reservations that the measurement does not reflect. */
     private long freeBytes = Long.MAX_VALUE;
+    /** The number of bytes that may still be written before the next measurement. */
     private long creditBytes;
+    /** The remaining credit for {@link #tryTakeForRoll}, renewed by each measurement. */
     private long rollCreditBytes;
-    /** The bytes that this turn has taken. The file system may not have them yet. */
+    /** The bytes reserved in this event loop iteration, which may not have been written yet. */
     private long turnBytes;
     private boolean isShort;
 
@@ -60,7 +65,7 @@ public final class DirectorySpace {
         onChange = listener;
     }
 
-    /** Asks the file system. If that fails, the last figures stay. */
+    /** Queries the file system for free space. If the query fails, the previous values are kept. */
     public void measure() {
         long usableBytes;
         try {
@@ -82,7 +87,7 @@ public final class DirectorySpace {
         }
     }
 
-    /** Takes room for bytes that this turn writes. Returns false if they would leave less than half of the reserve. */
+    /** Reserves space for a write in this event loop iteration. Fails if less than half the reserve would remain. */
     public boolean tryTake(long bytes) {
         boolean isTaken = tryTake(bytes, reserveBytes / 2);
         turnBytes += isTaken ? bytes : 0;
@@ -111,14 +116,17 @@ public final class DirectorySpace {
         }
     }
 
-    /** Takes room for a compaction. It must not cause a shortage, but may use the reserve to end one. */
+    /**
+     * Reserves space for compaction output. Compaction must not make the directory low on disk space, but if space is
+     * already low, it may use half of the reserve in order to free more.
+     */
     public boolean tryTakeForCompaction(long bytes) {
         return tryTake(bytes, isShort ? reserveBytes / 2 : reserveBytes);
     }
 
     /**
-     * Takes room for the roll of a segment that is to be deleted. Such a roll may use nearly all of the reserve. It
-     * frees space only later, so those of all partitions at once could fill the disk.
+     * Reserves space for rolling a segment so that it can be deleted. These rolls may use almost all of the reserve.
+     * They still need a limit: space is freed only later, so rolling all partitions simultaneously could fill the disk.
      */
     public boolean tryTakeForRoll() {
         boolean isTaken = reserveBytes == 0 || rollCreditBytes > 0;
@@ -126,7 +134,7 @@ public final class DirectorySpace {
         return isTaken;
     }
 
-    /** Whether work that can wait may write so many bytes, and still stay clear of the reserve. */
+    /** Whether deferrable work can write this many bytes and still leave {@link #resumeBytes} free. */
     public boolean hasSpare(long bytes) {
         return leaves(bytes, resumeBytes());
     }
@@ -135,7 +143,7 @@ public final class DirectorySpace {
         return reserveBytes == 0 || freeBytes - bytes >= floorBytes;
     }
 
-    /** All bytes that were taken are written. */
+    /** Called at the end of an event loop iteration, when all reserved bytes have been written. */
     public void endTurn() {
         turnBytes = 0;
     }
@@ -145,7 +153,7 @@ public final class DirectorySpace {
         return isShort;
     }
 
-    /** The free space at which a shortage ends. The margin keeps replicas from rejoining the ISR for one batch. */
+    /** The free space at which the low-space state ends. The margin stops replicas flapping in and out of the ISR. */
     public long resumeBytes() {
         return reserveBytes + reserveBytes / MARGIN_PART;
     }

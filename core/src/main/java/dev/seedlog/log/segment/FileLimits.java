@@ -1,9 +1,9 @@
 package dev.seedlog.log.segment;
 
 /**
- * The file descriptors of one shard's logs in one log directory, and their division.
+ * Divides the file descriptor budget for a shard's logs in one log directory among flushes, prefetches and open files.
  *
- * @param descriptors the number of all descriptors
+ * @param descriptors the total number of file descriptors available
  * @param wantedFiles the number of files that should stay open, if the descriptors allow it
  */
 public record FileLimits(int descriptors, int wantedFiles) {
@@ -14,27 +14,27 @@ public record FileLimits(int descriptors, int wantedFiles) {
     private static final int MIN_OPEN_FILES = 4;
     private static final int CLOSING_PART = 16;
 
-    /** The limit of concurrent flushes. */
+    /** The maximum number of concurrent flushes. */
     int maxFlushes() {
         return Math.max(MIN_FLUSHES, descriptors / OPERATIONS_PART);
     }
 
-    /** The limit of concurrent prefetches for readers. */
+    /** The maximum number of concurrent prefetches for readers. */
     int maxPrefetches() {
         return Math.max(MIN_PREFETCHES, descriptors / OPERATIONS_PART);
     }
 
-    /** The limit of open segments and indexes, including those that only responses keep open. */
+    /** The hard limit on open segment and index files, including files kept open only by in-flight responses. */
     int maxOpenFiles() {
         return Math.max(MIN_OPEN_FILES, descriptors - maxFlushes() - maxPrefetches());
     }
 
-    /** The limit of the files that responses hold. */
+    /** The maximum number of files that in-flight responses may keep open. */
     int maxHeldFiles() {
         return maxOpenFiles() / 2;
     }
 
-    /** The number of open files above which unused ones are closed. It leaves room for those that need a flush. */
+    /** The soft limit above which idle files are closed. Leaves headroom for files that must be flushed first. */
     public int maxIdleFiles() {
         return Math.min(wantedFiles, maxOpenFiles() - maxOpenFiles() / CLOSING_PART);
     }

@@ -4,14 +4,15 @@ import dev.seedlog.env.DiskFile;
 import java.util.ArrayDeque;
 
 /**
- * Counts the files that regions keep open, mostly for responses. Any shard may release a region, without a message to
- * this one. So each call checks a few of the files in turn, and the count is an upper bound.
+ * Counts the files that are kept open by outstanding file regions, mostly for zero-copy fetch responses. Any shard can
+ * release a region without notifying this shard. Each call therefore polls a few files round-robin, and the count is an
+ * upper bound.
  */
 final class HeldFiles {
 
     private static final int MAX_CHECKS = 8;
 
-    /** An open file that has had a region. */
+    /** An open file from which at least one region has been created. */
     final class Entry {
         private final DiskFile file;
         private State state = State.RELEASED;
@@ -20,7 +21,7 @@ final class HeldFiles {
             this.file = file;
         }
 
-        /** The file has got another region. */
+        /** Called when a region is created from the file. */
         void onRegion() {
             if (state == State.RELEASED) {
                 removeReleased();
@@ -49,7 +50,7 @@ final class HeldFiles {
         return new Entry(file);
     }
 
-    /** Whether fewer files are held than this. */
+    /** Whether fewer than {@code maxFiles} files are held open by regions. */
     boolean isBelow(int maxFiles) {
         if (entries.size() >= maxFiles) {
             removeReleased();

@@ -5,8 +5,9 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The checksum of an index: the sum of a hash of each entry and its number. An append adds to it, and a truncation
- * subtracts from it, so neither reads the other entries.
+ * Computes an index checksum that can be updated incrementally. Each entry is hashed together with its entry number,
+ * and the checksum is the sum of these hashes. An append adds to the sum and a truncation subtracts from it, so neither
+ * needs to read the other entries.
  */
 final class IndexChecksum {
 
@@ -21,13 +22,13 @@ final class IndexChecksum {
     private IndexChecksum() {
     }
 
-    /** Mixes a value into a hash. Another value or another hash always has another result. */
+    /** Mixes a value into a hash. Changing either argument alone always changes the result. */
     static long mix(long hash, long value) {
         long mixed = (hash ^ value) * GOLDEN_RATIO;
         return mixed ^ mixed >>> Integer.SIZE;
     }
 
-    /** The part of one entry, whose size is even. */
+    /** One entry's contribution to the checksum. The entry size must be even. */
     static long ofEntry(int number, UnsafeBuffer buffer, int at, int entryBytes) {
         long hash = mix(GOLDEN_RATIO, number);
         for (int i = 0; i < entryBytes; i += Short.BYTES) {
@@ -37,8 +38,8 @@ final class IndexChecksum {
     }
 
     /**
-     * Reads the entries from {@code from} to before {@code to}, and returns their part. Those that the file lacks count
-     * as zeros.
+     * Reads the entries in {@code [from, to)} and returns their contribution to the checksum. Entries missing from the
+     * file are treated as zeros.
      *
      * @param chunk the buffer to read into
      */

@@ -9,15 +9,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with entries of equal size, which is the base of offset index and time index.
+ * A file of fixed-size entries, used as the storage for the offset index and the time index.
  *
- * <p>Kafka maps an index of 10 MiB into memory for every active segment, and trims it when the segment rolls or closes.
- * Here the file always has its real size, which Kafka accepts as a trimmed index. Kafka extends the index of the active
- * segment when it loads a log, and never the others. Only the newest entries are in memory, because fetches at the
- * log's end need them. Older ones are read from the page cache. So thousands of idle partitions take almost no memory.
+ * <p>Kafka memory-maps a 10 MiB index for every active segment, and trims the file when the segment rolls or closes.
+ * Seedlog does not preallocate, so its files look like trimmed indexes to Kafka. When Kafka loads a log, it extends
+ * only the active segment's index.
  *
- * <p>The newest entries are written when there are enough of them, or when the segment closes. A crash loses them, so
- * recovery rebuilds the index of each segment that may have been appended to.
+ * <p>Only the newest entries are kept in memory, to serve fetches near the log end. Older entries are read through the
+ * page cache, so thousands of idle partitions use almost no memory. New entries are written when the buffer fills up or
+ * the segment is sealed. A crash loses the buffered entries, so recovery rebuilds the index of every segment that may
+ * have received appends.
  */
 final class IndexFile {
 
@@ -88,7 +89,7 @@ final class IndexFile {
         return (entries - 1 - firstNewest) * entryBytes;
     }
 
-    /** The fields of the new entry are set. */
+    /** Updates the checksum after the caller has filled in the new entry. */
     void onAppended() {
         checksum += IndexChecksum.ofEntry(entries - 1, newest, newEntryAt(), entryBytes);
     }
@@ -103,7 +104,7 @@ final class IndexFile {
         checksum = expectedChecksum;
     }
 
-    /** Reads all entries, and returns whether they have their checksum and are all that the file has. */
+    /** Reads all entries, and returns whether the file has the expected checksum and size. */
     boolean isIntact() {
         boolean hasSize = !exists || context.disk().exists(path) && file().size() == (long) writtenEntries * entryBytes;
         return hasSize && checksumFrom(0) == checksum;
@@ -136,7 +137,7 @@ final class IndexFile {
                 : load(entry).getInt(at, ByteOrder.BIG_ENDIAN);
     }
 
-    /** An entry that the file has lost consists of zeros, which no check of an entry accepts. */
+    /** Reads an entry from the file. A missing entry is returned as zeros, which fail validation. */
     private UnsafeBuffer load(int entry) {
         if (file().read((long) entry * entryBytes, scratch, 0, entryBytes) != entryBytes) {
             scratch.setMemory(0, entryBytes, (byte) 0);
@@ -144,7 +145,7 @@ final class IndexFile {
         return scratch;
     }
 
-    /** Removes the entries from {@code kept} on, from the file, too. */
+    /** Keeps only the first {@code kept} entries, both in memory and in the file. */
     void truncateTo(int kept) {
         if (kept >= entries) {
             return;

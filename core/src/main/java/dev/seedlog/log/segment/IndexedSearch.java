@@ -3,12 +3,13 @@ package dev.seedlog.log.segment;
 import dev.seedlog.log.file.CorruptFileException;
 
 /**
- * Finds the batches of a segment with its indexes. Each entry is compared with the batch that it names before the
- * search relies on it, so a wrong entry only costs time. Each search ends with the shard's scan at the batch.
+ * Looks up batches in a segment by offset or timestamp, using the segment's indexes. Each index entry is validated
+ * against the batch it points to before it is used, so a corrupt entry only slows the lookup down. A successful lookup
+ * leaves the shared {@link BatchScan} positioned at the batch.
  */
 final class IndexedSearch {
 
-    /** After so many wrong entries, the search starts at the first batch. */
+    /** After this many invalid index entries, the lookup falls back to a sequential scan. */
     private static final int MAX_WRONG_ENTRIES = 8;
 
     private final Segment segment;
@@ -32,7 +33,7 @@ final class IndexedSearch {
         return isAtBatch(step);
     }
 
-    /** Large batches all have an index entry, so one header shows whether the entry is the batch with the offset. */
+    /** A fast path for large batches. Each has its own index entry, so reading one header confirms a match. */
     private boolean locateLargeBatch(long offset, int from) {
         int position = segment.indexes().offsets().ceilingAfterGap(offset, BatchScan.LOOKUP_BYTES);
         return position >= from && segment.scan(position, BatchScan.LOOKUP_BYTES).nextHeader() == BatchScan.Step.BATCH
@@ -105,7 +106,7 @@ final class IndexedSearch {
         return step == BatchScan.Step.BATCH;
     }
 
-    /** Whether an entry has contradicted its batch since the last call. */
+    /** Whether a lookup has encountered an invalid index entry since the last call. */
     boolean takeWrongEntry() {
         boolean hasMet = hasMetWrongEntry;
         hasMetWrongEntry = false;

@@ -18,7 +18,7 @@ import dev.seedlog.metric.MetricTimer;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The disk, clock, checkpoints and open files that all logs of a shard in one log directory share. */
+/** The resources shared by a shard's logs in one log directory, such as the disk, clock, checkpoints and open files. */
 public final class LogContext {
 
     private static final int INDEX_CHUNK_BYTES = 8 * 1_024;
@@ -86,12 +86,12 @@ public final class LogContext {
         return env.faults();
     }
 
-    /** Random numbers for the logs alone. */
+    /** A random source dedicated to the logs. */
     public RandomSource random() {
         return random;
     }
 
-    /** Returns a suffix for segments that are set aside, which no file in the log's directory has yet. */
+    /** Returns a suffix for quarantined segments that no file in the partition directory uses yet. */
     public String newStrayEnding(String directory, String why) {
         List<String> names = disk().list(directory).stream().map(DirectoryEntry::name).toList();
         while (true) {
@@ -112,7 +112,7 @@ public final class LogContext {
         return flushes;
     }
 
-    /** The rolls of the logs that are not flushed yet. */
+    /** Tracks the segment rolls that have not been flushed yet. */
     public PendingRolls rolls() {
         return rolls;
     }
@@ -131,12 +131,12 @@ public final class LogContext {
         return badSectors;
     }
 
-    /** The queue for the flushes of all files of the logs. */
+    /** The queue that limits concurrent file flushes. */
     public DiskQueue flushQueue() {
         return flushQueue;
     }
 
-    /** The queue for the prefetches of readers. */
+    /** The queue that limits concurrent prefetches for readers. */
     public DiskQueue prefetchQueue() {
         return prefetchQueue;
     }
@@ -150,7 +150,7 @@ public final class LogContext {
         return openFiles;
     }
 
-    /** The scan that all logs share. It must not be used across turns, or for two files at once. */
+    /** The shared batch scanner. Must not be used across event loop iterations or for two files concurrently. */
     public BatchScan scan() {
         return scan;
     }

@@ -14,8 +14,9 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a log that is closed while it is not used, because thousands of partitions have more files than a process
- * may open. It stays open while it has regions: they would not notice a truncation through another descriptor.
+ * A segment or index file that can be closed while idle and is transparently reopened on use. This is needed because
+ * thousands of partitions have more files than a process may keep open. The file stays open while any file regions
+ * refer to it, because those regions would not detect a truncation made through a different descriptor.
  */
 final class LogFile extends OpenLogFiles.Entry implements DiskFile {
 
@@ -71,7 +72,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         used = true;
         if (open == null) {
             context.probes().hit("log.file.reopened");
-            // A file that was deleted meanwhile is empty then, and the next read finds that damage.
+            // A file deleted in the meantime is recreated empty, and the next read detects the missing data.
             open(disk, OpenMode.CREATE);
         }
         return requireNonNull(open);
@@ -139,7 +140,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         }
     }
 
-    /** Another file has got the path. The next use opens that one. */
+    /** Called when a different file has been moved to this path. The next access opens the new file. */
     void onReplaced() {
         if (open != null) {
             closeForNow();
@@ -205,7 +206,7 @@ final class LogFile extends OpenLogFiles.Entry implements DiskFile {
         }, failure -> done.onFlushed(truncationGeneration(), 0, failure));
     }
 
-    /** The file was closed while its flush waited. If the log has also removed it, it needs no flush. */
+    /** Flushes a file that was closed while the flush was queued, unless the file has also been removed. */
     private void flushClosed(FlushDone done) {
         if (!context.disk().exists(path)) {
             done.onFlushed(earlierTruncations, 0, null);

@@ -4,8 +4,8 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The offset index of a segment: the last offsets and the positions of some batches. An entry has 8 bytes: the offset
- * minus the segment's base offset, and the position, as 32-bit numbers.
+ * A segment's sparse offset index, which maps the last offset of a batch to the batch's file position. Each 8-byte
+ * entry consists of the offset relative to the segment's base offset and the position, both as 32-bit integers.
  */
 final class OffsetIndex {
 
@@ -45,15 +45,15 @@ final class OffsetIndex {
         index.onAppended();
     }
 
-    /** The position of the nearest known batch up to the one with {@code offset}; 0 if there is none. */
+    /** The position of the last indexed batch that ends at or before {@code offset}, or 0 if there is none. */
     int lookup(long offset) {
         int slot = slotFor(offset);
         return slot < 0 ? 0 : position(slot);
     }
 
     /**
-     * The position of the first known batch that ends at {@code offset} or later. -1 unless it is in memory, and more
-     * than {@code bytes} after the known batch before it.
+     * The position of the first indexed batch that ends at or after {@code offset}. Returns -1 unless the entry is in
+     * memory and the batch starts more than {@code bytes} after the previous indexed batch.
      */
     int ceilingAfterGap(long offset, int bytes) {
         if (!isInMemory(offset - 1)) {
@@ -103,7 +103,7 @@ final class OffsetIndex {
         return index.firstInMemory() < index.entries() && baseOffset + relativeOffset(index.firstInMemory()) <= offset;
     }
 
-    /** The last entry up to this offset; -1 if there is none. Each step outside of the memory is a system call. */
+    /** The last entry at or below this offset, or -1. Each probe of an entry that is not in memory is a system call. */
     int slotFor(long offset) {
         int low = isInMemory(offset) ? index.firstInMemory() : 0;
         int high = index.entries() - 1;

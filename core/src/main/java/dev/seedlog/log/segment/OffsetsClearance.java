@@ -1,8 +1,9 @@
 package dev.seedlog.log.segment;
 
 /**
- * Whether followers may read a segment with gaps. A wrong offset within a gap shows only in the checksum of the whole
- * segment, so the first follower waits for a verification. The result lasts while followers keep reading.
+ * Tracks whether a segment with offset gaps has been verified recently enough to be served to followers. If a batch's
+ * base offset is corrupted to a value inside a gap, only the offset checksum of the entire segment reveals it. The
+ * first follower fetch therefore waits for a full verification, which stays valid as long as followers keep reading.
  */
 public final class OffsetsClearance {
 
@@ -20,7 +21,9 @@ public final class OffsetsClearance {
         return granted;
     }
 
-    /** The whole segment was verified, and its damage is known. Returns whether a follower waits for that. */
+    /**
+     * Called after the entire segment is verified and any corruption recorded. Returns whether a follower is waiting.
+     */
     public boolean onVerified() {
         boolean wasRequested = requested;
         granted |= requested;

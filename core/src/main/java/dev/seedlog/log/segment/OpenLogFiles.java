@@ -10,16 +10,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the open files of a shard's logs. Above the soft limit, the CLOCK algorithm closes files that were not used
- * recently. It flushes them first, because the operating system may forget the failed write-back of a closed file.
+ * Limits the number of files that a shard's logs keep open. Above the soft limit, the CLOCK algorithm closes files that
+ * have not been used recently. Files are flushed before being closed, because the operating system may not report a
+ * write-back failure for a closed file.
  *
- * <p>One turn may use more files than can be flushed in time. At the hard limit, files in use are closed too: first
- * flushed ones, then those whose flush waits in the queue and will open them again.
+ * <p>A single event loop iteration can touch more files than can be flushed in time. At the hard limit, recently used
+ * files are therefore closed as well: first files that are already flushed, then files with a queued flush, which
+ * reopens the file when it runs.
  *
- * <p>Below the limits, the hand advances with time and closes unused files that need no flush. So the descriptors and
- * the memory of old segments' files return.
+ * <p>Below the limits, a timer advances the clock hand and closes idle files that need no flush. This eventually frees
+ * the descriptors and memory used by old segments.
  *
- * <p>A file stays open while a region or a running flush holds it. {@link FileLimits} keeps those below the hard limit.
+ * <p>A file stays open while a file region or a running flush refers to it. {@link FileLimits} keeps the number of such
+ * files below the hard limit.
  */
 final class OpenLogFiles {
 
@@ -29,10 +32,10 @@ final class OpenLogFiles {
     private static final long SHORTAGE_NANOS = Nanos.ofMillis(60_000);
     private static final long SWEEP_NANOS = Nanos.ofSeconds(1);
     private static final int MAX_LOOKED_AT_IN_SWEEP = 64;
-    /** So few files are not worth closing. */
+    /** The periodic sweep closes nothing while at most this many files are open. */
     private static final int MAX_UNSWEPT_FILES = 128;
 
-    /** A file that can be closed for a while. */
+    /** A file that can be closed temporarily and reopened later. */
     abstract static class Entry {
         private int place;
 
@@ -49,7 +52,7 @@ final class OpenLogFiles {
         /** Closes the file if it has nothing unflushed, and returns whether it did. */
         abstract boolean closeIfFlushed();
 
-        /** Closes the file unless its flush can start at once, and returns whether it did. */
+        /** Requests a flush and closes the file, unless the flush starts immediately. Returns whether it was closed. */
         abstract boolean closeBeforeFlush();
     }
 
@@ -74,16 +77,16 @@ final class OpenLogFiles {
         });
     }
 
-    /** During a shortage, a client that does not read must not keep the last descriptors. */
+    /** Always false during a descriptor shortage, so that a stalled client cannot pin the last descriptors. */
     boolean canHoldFile() {
         return !shortageEnd.armed() && held.isBelow(limits.maxHeldFiles());
     }
 
-    /** Limits the files to half of those that are open, for a minute. Returns whether one was closed. */
+    /** Lowers the limit to half the number of open files for one minute. Returns whether any file was closed. */
     boolean shrink() {
         int before = open.size();
         limits = new FileLimits(before / 2, limits.wantedFiles());
-        // A file whose flush starts at once cannot be closed.
+        // Reduce flush concurrency, because a file cannot be closed while its flush is running.
         flushes.limitTo(Math.max(1, Math.min(limits.maxFlushes(), before / SHORTAGE_FLUSHES_PART)));
         prefetches.limitTo(1);
         shortageEnd.startIn(SHORTAGE_NANOS);

@@ -1,9 +1,10 @@
 package dev.seedlog.log.segment;
 
 /**
- * Limits the rolls of a shard's logs that are not flushed yet. Each needs several files and flushes.
- * Clients decide when segments roll, by sizes and timestamps, so one request could displace all other open files.
- * At the limit, segments grow beyond their settings until earlier rolls are flushed.
+ * Limits the number of segment rolls on a shard that have not been flushed yet. Each roll needs several open files and
+ * flushes. Clients can trigger rolls through batch sizes and timestamps, so without a limit a single request could
+ * evict all other open files. At the limit, segments grow beyond their configured size or age until earlier rolls are
+ * flushed.
  */
 public final class PendingRolls {
     private static final int MIN_ROLLS = 16;
@@ -16,12 +17,12 @@ public final class PendingRolls {
         this.maxRolls = Math.max(MIN_ROLLS, maxOpenFiles / OPEN_FILES_PER_ROLL);
     }
 
-    /** Whether a segment may roll that does not have to. */
+    /** Whether there is capacity for an optional roll. */
     public boolean hasRoom() {
         return rolls < maxRolls;
     }
 
-    /** Counts rolls that have begun, or with a negative number those that are flushed. */
+    /** Adjusts the count: positive when rolls start, negative when they have been flushed. */
     public void add(int count) {
         rolls += count;
     }

@@ -16,8 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment of a log: a file of record batches and its indexes, named after the base offset. The first record may have
- * a larger offset. Offsets exceed the base offset by at most {@link Integer#MAX_VALUE}.
+ * A log segment: a {@code .log} file of record batches plus its indexes, all named after the segment's base offset. The
+ * first record's offset may be greater than the base offset. No offset may exceed the base offset by more than
+ * {@link Integer#MAX_VALUE}, because the indexes store 32-bit relative offsets.
  */
 public final class Segment {
 
@@ -29,12 +30,12 @@ public final class Segment {
     private final SegmentDamage damage = new SegmentDamage();
     private final long rollJitterMs;
     private SegmentIndexes indexes;
-    /** The suffix of the file of batches while a compaction replaces it; else empty. */
+    /** The log file's temporary suffix during compaction; otherwise empty. */
     private String logEnding;
     private long createdMs;
     private int sizeBytes;
     private long offsetsChecksum = SegmentSummary.EMPTY;
-    /** The summary from which the batches differ. The inventory keeps it until they are repaired or given up. */
+    /** The inventory summary that this segment failed to match. Kept until the records are repaired or discarded. */
     private @Nullable SegmentSummary contradicted;
     private long firstBatchTimestampMs = RecordBatch.NO_TIMESTAMP;
     private boolean firstBatchTimestampKnown;
@@ -64,7 +65,7 @@ public final class Segment {
         return new Segment(context, directory, 0, config, OpenMode.CREATE_NEW, "");
     }
 
-    /** An empty segment in the place of a lost one. It has no files until a truncation makes it the active one. */
+    /** Creates an empty placeholder for a lost segment. It has no files until a truncation makes it active. */
     public static Segment missing(LogContext context, String directory, long baseOffset, LogConfig config) {
         return new Segment(context, directory, baseOffset, config, null, "");
     }
@@ -112,7 +113,8 @@ public final class Segment {
     /**
      * Opens the indexes, and compares the segment with its summary if there is one.
      *
-     * @return false if an index is missing, implausible or not the expected one, so that all must be rebuilt
+     * @return false if an index is missing, implausible or inconsistent with the summary, so that all indexes must be
+     *     rebuilt
      */
     public boolean openIndexes(@Nullable SegmentSummary summary) {
         if (!indexes.open(sizeBytes)
@@ -129,7 +131,7 @@ public final class Segment {
                 : indexes.summary(sizeBytes, offsetsChecksum);
     }
 
-    /** Whether the batches are not those of a summary. If so, {@link #summary} returns that one from now on. */
+    /** Whether the segment differs from the given summary. If so, {@link #summary} keeps returning that summary. */
     public boolean contradicts(SegmentSummary summary) {
         boolean differs = summary.sizeBytes() != sizeBytes
                 || SegmentSummary.differ(summary.offsetsChecksum(), offsetsChecksum);
@@ -142,15 +144,16 @@ public final class Segment {
         return offsetsChecksum;
     }
 
-    /** Takes the batches as they are from now on, because some were removed, skipped or given up. */
+    /** Resets the expected offset checksum after batches have been deliberately removed, skipped or discarded. */
     public void forgetOffsets() {
         offsetsChecksum = sizeBytes == 0 ? SegmentSummary.EMPTY : SegmentSummary.UNKNOWN;
         contradicted = null;
     }
 
     /**
-     * Creates empty indexes beside the segment's own. Indexes are not rebuilt in place: after a power failure, recovery
-     * would trust one that is half written. {@link SegmentIndexes#replaceOld()} follows when they are durable.
+     * Creates empty indexes under temporary names for a rebuild. Rebuilding in place is unsafe, because recovery would
+     * trust a half-written index after a power failure. Call {@link SegmentIndexes#replaceOld()} once the new indexes
+     * are durable.
      */
     public SegmentIndexes newIndexesAside(LogConfig config) {
         SegmentIndexes aside = new SegmentIndexes(context, directory, baseOffset, LogFileNames.TEMPORARY, config);
@@ -158,7 +161,7 @@ public final class Segment {
         return aside;
     }
 
-    /** Closes the indexes, and uses others from now on. */
+    /** Closes the current indexes and switches to the rebuilt indexes. */
     public void use(SegmentIndexes rebuilt) {
         indexes.close();
         indexes = rebuilt;
@@ -219,13 +222,15 @@ public final class Segment {
         transactionsLost = false;
     }
 
-    /** Whether the format of the files makes the segment roll before batches of this size and last offset. */
+    /**
+     * Whether the segment must roll before this append, because a 32-bit position or relative offset would overflow.
+     */
     public boolean mustRoll(int batchesBytes, int queuedBytes, long lastOffset) {
         return lastOffset - baseOffset > Integer.MAX_VALUE
                 || (long) sizeBytes + queuedBytes + batchesBytes > Integer.MAX_VALUE;
     }
 
-    /** Whether the topic's settings make the segment roll before batches of this size and timestamp. */
+    /** Whether the topic's size, time or index size limit calls for a roll before this append. */
     public boolean shouldRoll(LogConfig config, int batchesBytes, int queuedBytes, long timestampMs) {
         // The limits are segment.bytes (log.segment.bytes) and segment.ms (log.roll.ms, log.roll.hours).
         return (long) sizeBytes + queuedBytes > (long) config.segmentBytes() - batchesBytes
@@ -235,7 +240,7 @@ public final class Segment {
                 || indexes.isFull();
     }
 
-    /** Whether the shard has descriptors and heap for another segment of a log with so many. */
+    /** Whether the shard has enough file descriptors and heap for a new segment, given the log's segment count. */
     public boolean mayRoll(int segmentsOfLog) {
         return context.rolls().hasRoom() && context.segments().admitsRoll(sizeBytes, segmentsOfLog);
     }
@@ -280,17 +285,17 @@ public final class Segment {
         return search.offsetBoundAt(position);
     }
 
-    /** Whether a search has met a wrong index entry since the last call. */
+    /** Whether a lookup has encountered an invalid index entry since the last call. */
     public boolean takeWrongEntry() {
         return search.takeWrongEntry();
     }
 
-    /** Starts the shard's scan at a position. It skips known damage. */
+    /** Starts the shared scan at a position, skipping known corrupt ranges. */
     public BatchScan scan(long position, int readAheadBytes) {
         return context.scan().start(file, position, sizeBytes, readAheadBytes).skipping(damage);
     }
 
-    /** The known damage. */
+    /** The segment's known corrupt or missing ranges. */
     public SegmentDamage damage() {
         return damage;
     }
@@ -316,7 +321,10 @@ public final class Segment {
         }
     }
 
-    /** The position of the batch with {@code offset} or the next one, or the size. The base offset needs no read. */
+    /**
+     * The position of the first batch that contains or follows {@code offset}, or the segment size if there is none.
+     * Looking up the base offset requires no I/O.
+     */
     public int positionOf(long offset) {
         if (offset <= baseOffset) {
             return 0;
@@ -324,7 +332,7 @@ public final class Segment {
         return damage.positionOfFirstFrom(offset, locate(offset, 0) ? (int) context.scan().position() : sizeBytes);
     }
 
-    /** Removes the batches from {@code endOffset} on, which is not within a batch. */
+    /** Removes the batches at or above {@code endOffset}, which must be on a batch boundary. */
     public void truncateTo(long endOffset) {
         truncateAtPosition(positionOf(endOffset), endOffset);
     }
@@ -359,7 +367,7 @@ public final class Segment {
         indexes.seal();
     }
 
-    /** Whether the file of batches is flushed. */
+    /** Whether the log file is flushed. */
     public boolean isFlushed() {
         return file.isFlushed();
     }
@@ -372,7 +380,7 @@ public final class Segment {
         indexes.logFiles().stream().filter(each -> !each.isFlushed()).forEach(files::add);
     }
 
-    /** Renames the files to those of a deleted segment, and returns their new paths. */
+    /** Adds the {@code .deleted} suffix to the segment's files, and returns their new paths. */
     public List<String> renameDeleted() {
         List<String> renamed = new ArrayList<>();
         if (context.disk().exists(path())) {
@@ -384,15 +392,15 @@ public final class Segment {
         return renamed;
     }
 
-    /** Renames the file of batches so that it is ignored, and deletes the indexes. */
+    /** Quarantines the log file by adding a suffix that recovery ignores, and deletes the indexes. */
     public void setAside(String ending) {
         context.disk().rename(path(), path() + ending);
         delete();
     }
 
     /**
-     * Deletes the files at once. The file of batches is the last one: without it, recovery would use the indexes of an
-     * abandoned compaction for the segment that was not replaced.
+     * Deletes the segment's files immediately. The log file is deleted last. Otherwise, after a crash, recovery could
+     * pair the leftover indexes of an aborted compaction with the original segment.
      */
     public void delete() {
         close();
@@ -408,7 +416,7 @@ public final class Segment {
         indexes.close();
     }
 
-    /** Changes the suffix of the file of batches. Without a suffix, it is in use. */
+    /** Changes the log file's temporary suffix. An empty suffix gives the file its final name. */
     public void renameLog(String ending) {
         String old = path();
         logEnding = ending;
@@ -416,7 +424,7 @@ public final class Segment {
         file.renamed(path());
     }
 
-    /** The file of batches was replaced by an equal one. */
+    /** Called after the log file has been replaced with an identical copy. */
     public void onFileReplaced() {
         file.onReplaced();
     }
@@ -428,7 +436,7 @@ public final class Segment {
         indexes.onRenamed(newDirectory);
     }
 
-    /** Takes over the age of a segment that it replaces. */
+    /** Inherits the creation time of the segment that this segment replaces. */
     public void inheritAge(Segment replaced) {
         createdMs = replaced.createdMs;
     }
@@ -438,9 +446,10 @@ public final class Segment {
     }
 
     /**
-     * A region of the file of batches. The caller must release it.
+     * Returns a region of the log file. The caller must release it.
      *
-     * @throws CorruptFileException if another process has cut the file. Sending the region would close a connection
+     * @throws CorruptFileException if another process has truncated the file. Trying to send such a region would close
+     *     the client's connection
      */
     public FileRegion region(int position, int lengthBytes) {
         if (file.size() < (long) position + lengthBytes) {
@@ -449,7 +458,7 @@ public final class Segment {
         return file.region(position, lengthBytes);
     }
 
-    /** The file of batches. */
+    /** The log file, which contains the record batches. */
     public DiskFile file() {
         return file;
     }
@@ -459,7 +468,7 @@ public final class Segment {
         return baseOffset;
     }
 
-    /** The size of the file of batches. */
+    /** The size of the log file. */
     public int sizeBytes() {
         return sizeBytes;
     }
@@ -474,17 +483,19 @@ public final class Segment {
         return indexes.maxTimestampOffset();
     }
 
-    /** The timestamp for retention by time: the largest one of its records, or else the time when it was opened. */
+    /**
+     * The timestamp for time-based retention: the largest record timestamp, or {@link #createdMs()} if there is none.
+     */
     public long retentionTimestampMs() {
         return maxTimestampMs() >= 0 ? maxTimestampMs() : createdMs;
     }
 
-    /** The time when it was created, or opened by this process. */
+    /** The time at which this process created or opened the segment. */
     public long createdMs() {
         return createdMs;
     }
 
-    /** Whether it has a record. A compaction may leave only the headers of batches, or nothing at all. */
+    /** Whether the segment contains any records. Compaction may leave only batch headers, or nothing at all. */
     public boolean hasRecords() {
         if (maxTimestampMs() >= 0) {
             return true;

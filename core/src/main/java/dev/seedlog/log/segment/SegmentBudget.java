@@ -6,16 +6,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the small segments of a shard's logs in a directory. A producer can make a log roll for each batch, by its
- * timestamps or by the settings of its topic. Each segment takes heap, also after a restart.
+ * Bounds heap usage by limiting the number of small segments that a shard creates in a log directory. Through its
+ * timestamps or the topic settings, a producer can force a roll for every batch, and each segment consumes heap even
+ * after a restart.
  */
 final class SegmentBudget {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentBudget.class);
-    /** The heap that a segment takes, with the paths of its files. */
+    /** The estimated heap usage of a segment, including its file paths. */
     private static final int SEGMENT_BYTES = 2 * 1024;
-    /** A segment of this size is worth its heap. */
+    /** Segments of at least this size may always roll, because their heap overhead is small in comparison. */
     private static final int LARGE_SEGMENT_BYTES = 128 * 1024 * 1024;
-    /** A compacted log needs an active segment and another one, however many segments other logs have. */
+    /** A compacted log needs an active and an inactive segment, regardless of how many segments other logs have. */
     private static final int MIN_SEGMENTS_OF_LOG = 2;
 
     private final long maxSegments;
@@ -23,7 +24,7 @@ final class SegmentBudget {
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
     private int segments;
 
-    /** Creates the budget for segments that may take so much heap. */
+    /** Creates a budget that lets segments use up to {@code heapBytes} of heap. */
     SegmentBudget(long heapBytes, Clock clock) {
         this.maxSegments = heapBytes / SEGMENT_BYTES;
         this.clock = clock;

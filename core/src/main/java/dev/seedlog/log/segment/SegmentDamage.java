@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The known damage of one segment. Scans of the segment skip it. */
+/** Tracks the known corrupt or missing ranges in one segment, so that scans can skip them. */
 public final class SegmentDamage {
 
     private List<DamagedRange> ranges = List.of();
@@ -22,7 +22,7 @@ public final class SegmentDamage {
         return ranges;
     }
 
-    /** Adds a range that overlaps no other one. */
+    /** Adds a range, which must not overlap an existing range. */
     public void add(DamagedRange range) {
         List<DamagedRange> all = new ArrayList<>(ranges);
         all.add(range);
@@ -30,12 +30,12 @@ public final class SegmentDamage {
         ranges = List.copyOf(all);
     }
 
-    /** Removes a range that was repaired or accepted. */
+    /** Removes a range that was repaired or accepted as lost. */
     public void remove(DamagedRange range) {
         keep(ranges.stream().filter(other -> !other.equals(range)).toList());
     }
 
-    /** The segment was truncated. A range that contains the new end keeps its bytes, and ends there. */
+    /** Drops the ranges removed by a truncation, and shortens any range that spans the new end of the segment. */
     void truncateTo(int position, long endOffset) {
         keep(ranges.stream().filter(range -> range.isHole() ? range.startOffset() < endOffset
                 : range.startPosition() < position)
@@ -53,7 +53,7 @@ public final class SegmentDamage {
         }
     }
 
-    /** The first position from {@code position} on that is not damaged. */
+    /** The first position at or after {@code position} that is outside all corrupt ranges. */
     public long skip(long position) {
         long next = position;
         for (int i = 0; i < ranges.size(); i++) {
@@ -86,8 +86,8 @@ public final class SegmentDamage {
     }
 
     /**
-     * Notes a replay of the producer state that passes from one offset to another without a batch. If damaged bytes lie
-     * between them, the state lacks their batches from now on.
+     * Called when producer state replay skips the offsets from {@code fromOffset} to {@code toOffset}. If those offsets
+     * overlap corrupt batches, records that the producer state is incomplete.
      *
      * @param firstOpenOffset the start of the oldest open transaction, whose marker may be among those batches
      */
@@ -100,12 +100,12 @@ public final class SegmentDamage {
         }
     }
 
-    /** Whether the producer state and the transaction indexes were rebuilt without the damaged batches. */
+    /** Whether corrupt batches were skipped when the producer state and transaction indexes were rebuilt. */
     public boolean isSkippedByReplay() {
         return skippedByReplay;
     }
 
-    /** The start of the oldest transaction whose marker may be damaged; {@link Long#MAX_VALUE} if there is none. */
+    /** The first offset of the oldest transaction whose marker may be corrupt, or {@link Long#MAX_VALUE} if none. */
     public long firstUndecidedOffset() {
         return firstUndecidedOffset;
     }

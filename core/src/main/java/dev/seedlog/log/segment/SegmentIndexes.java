@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The offset index, the time index and the transaction index of a segment, with the largest timestamp of its batches.
- * All of them can be rebuilt from the batches. Indexes are <i>checked</i> if this process has built them, or if they
- * have matched a {@link SegmentSummary}.
+ * Holds a segment's offset index, time index and transaction index, and tracks the segment's largest timestamp. All of
+ * these can be rebuilt from the batches. Indexes count as <i>checked</i> if this process built them or they matched a
+ * {@link SegmentSummary}.
  */
 public final class SegmentIndexes {
 
@@ -57,8 +57,8 @@ public final class SegmentIndexes {
     }
 
     /**
-     * Compares opened indexes with a summary. The two large ones are not read for that: each of their entries is
-     * checked when it is used, and all of them by {@link #isIntact}.
+     * Compares the opened indexes with a summary. The offset and time indexes are large, so they are not read here.
+     * Their entries are validated individually on use, and in full by {@link #isIntact}.
      */
     boolean check(SegmentSummary summary) {
         offsets.file().expect(summary.offsetIndexChecksum());
@@ -77,7 +77,7 @@ public final class SegmentIndexes {
         return checked;
     }
 
-    /** Reads all files, and returns whether they have their known checksums. */
+    /** Reads all index files, and returns whether they match their expected checksums. */
     public boolean isIntact() {
         return checked && offsets.file().isIntact() && times.file().isIntact() && transactions.isIntact();
     }
@@ -109,7 +109,7 @@ public final class SegmentIndexes {
         transactions.append(aborted);
     }
 
-    /** Ignores batches that only have their header after a compaction: no record has their timestamp. */
+    /** Updates the largest timestamp. Ignores batches emptied by compaction, as no record has their timestamp. */
     void noteTimestamp(RecordBatch batch) {
         if (batch.maxTimestamp() > maxTimestampMs && batch.recordCount() > 0) {
             maxTimestampMs = batch.maxTimestamp();
@@ -117,7 +117,7 @@ public final class SegmentIndexes {
         }
     }
 
-    /** Removes the entries from {@code endOffset} on. The largest timestamp is then that of the last entry. */
+    /** Removes the entries at or above {@code endOffset}, and resets the largest timestamp from the time index. */
     void truncateTo(long endOffset) {
         offsets.truncateTo(endOffset);
         times.truncateTo(endOffset);
@@ -134,7 +134,7 @@ public final class SegmentIndexes {
         times.file().seal();
     }
 
-    /** The open files. Those of the offset index and the time index are created if they do not exist. */
+    /** The open index files. The offset and time index files are created if they do not exist. */
     public List<DiskFile> files() {
         return List.copyOf(logFiles());
     }
@@ -145,7 +145,7 @@ public final class SegmentIndexes {
                 : List.of(offsets.file().file(), times.file().file(), aborted);
     }
 
-    /** Renames indexes that were built beside those of the segment, which they replace. */
+    /** Renames these rebuilt indexes over the segment's old index files. */
     public void replaceOld() {
         for (String suffix : SUFFIXES) {
             if (!exists(suffix)) {
@@ -208,7 +208,7 @@ public final class SegmentIndexes {
         return offsets.isFull() || times.isFull();
     }
 
-    /** The size of the larger one of offset index and time index. */
+    /** The size of the offset index or the time index, whichever is larger. */
     public int sizeBytes() {
         return Math.max(offsets.entries() * OffsetIndex.ENTRY_BYTES, times.entries() * TimeIndex.ENTRY_BYTES);
     }

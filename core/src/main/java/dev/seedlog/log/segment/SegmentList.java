@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The segments of a log, in ascending order. Batches are appended to the last one. */
+/** A log's segments, ordered by base offset. The last segment is the active segment, which receives appends. */
 public final class SegmentList {
 
     private final ArrayList<Segment> segments = new ArrayList<>(1);
@@ -14,7 +14,7 @@ public final class SegmentList {
         return segments.size();
     }
 
-    /** The segment with this number, from 0. */
+    /** The segment at this zero-based index. */
     public Segment get(int number) {
         return segments.get(number);
     }
@@ -48,7 +48,7 @@ public final class SegmentList {
         return segments.remove(segments.size() - 1);
     }
 
-    /** Removes the segment with this number. */
+    /** Removes the segment at this index. */
     public void remove(int number) {
         segments.remove(number);
     }
@@ -57,7 +57,7 @@ public final class SegmentList {
         return segments.remove(0);
     }
 
-    /** Replaces {@code count} segments by one. */
+    /** Replaces {@code count} segments, starting at index {@code number}, with a single segment. */
     public void replace(int number, int count, Segment by) {
         segments.subList(number, number + count).clear();
         segments.add(number, by);
@@ -69,7 +69,7 @@ public final class SegmentList {
         return number > 0 ? segments.get(number - 1) : null;
     }
 
-    /** The number of the last segment with a base offset up to {@code offset}; -1 if there is none. */
+    /** The index of the last segment whose base offset is at most {@code offset}, or -1 if there is none. */
     public int floor(long offset) {
         int low = 0;
         int high = segments.size() - 1;

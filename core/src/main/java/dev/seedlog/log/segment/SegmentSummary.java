@@ -3,12 +3,13 @@ package dev.seedlog.log.segment;
 import dev.seedlog.record.RecordBatch;
 
 /**
- * The facts about a sealed segment against which its files are checked. The log's inventory stores them.
+ * The expected size, largest timestamp and checksums of a sealed segment. Summaries are stored in the log's inventory
+ * file and used to detect corruption in the segment's files.
  *
- * @param sizeBytes the size of the file of batches
- * @param offsetsChecksum covers the base offsets and leader epochs of the batches, which their own checksums leave out;
- *     {@link #UNKNOWN} if the segment was truncated, or never read
- * @param maxTimestampMs the largest timestamp, by which retention deletes the segment
+ * @param sizeBytes the size of the log file
+ * @param offsetsChecksum a checksum of the batches' base offsets and leader epochs, which the batch CRCs do not cover;
+ *     {@link #UNKNOWN} if the segment was truncated or has never been scanned
+ * @param maxTimestampMs the largest timestamp, used for time-based retention
  * @param maxTimestampOffset the last offset of the batch with that timestamp
  */
 public record SegmentSummary(int sizeBytes, long offsetsChecksum, long maxTimestampMs, long maxTimestampOffset,
@@ -16,7 +17,7 @@ public record SegmentSummary(int sizeBytes, long offsetsChecksum, long maxTimest
 
     /** The value of an {@link #offsetsChecksum} that is not known. */
     public static final long UNKNOWN = 0;
-    /** The {@link #offsetsChecksum} of no batches. */
+    /** The {@link #offsetsChecksum} of an empty segment. */
     public static final long EMPTY = 1;
 
     /** The {@link #offsetsChecksum} after one more batch. */

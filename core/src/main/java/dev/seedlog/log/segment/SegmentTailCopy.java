@@ -8,8 +8,9 @@ import dev.seedlog.log.file.LogFileNames;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Copies the end of a segment to another file in slices, before the segment is truncated. The copy has a temporary name
- * until it is complete, and the next start deletes such files. Otherwise, each start on a full disk would leave one.
+ * Incrementally copies the tail of a segment to another file before the segment is truncated. The copy has a temporary
+ * name until it is complete, so that recovery deletes an unfinished copy. Otherwise, every startup attempt on a full
+ * disk would leave another partial file behind.
  */
 public final class SegmentTailCopy {
 
@@ -31,7 +32,7 @@ public final class SegmentTailCopy {
         this.file = disk.open(path + LogFileNames.TEMPORARY, OpenMode.CREATE_NEW);
     }
 
-    /** Copies a slice; true if the copy is complete and has its name. */
+    /** Copies the next slice. Returns true once the copy is complete and has been given its final name. */
     public boolean advance() {
         int length = (int) Math.min(SLICE_BYTES, sizeBytes() - copiedBytes);
         UnsafeBuffer bytes = new UnsafeBuffer(new byte[length]);

@@ -5,9 +5,9 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The time index of a segment. Each entry has the largest timestamp until then, and the last offset of its batch. All
- * records up to this offset have this timestamp or an earlier one. An entry has 12 bytes: the timestamp, 64 bits, and
- * the offset minus the segment's base offset, 32 bits.
+ * A segment's time index. Each entry holds the largest timestamp seen so far and the last offset of the batch with that
+ * timestamp, so no record up to that offset has a later timestamp. An entry is 12 bytes: a 64-bit timestamp and a
+ * 32-bit offset relative to the segment's base offset.
  */
 final class TimeIndex {
 
@@ -107,7 +107,7 @@ final class TimeIndex {
         return index.intOf(entry, OFFSET_AT);
     }
 
-    /** Whether there is only space for the last entry, which closes the segment. */
+    /** Whether the index is full, apart from the slot reserved for the final entry when the segment is sealed. */
     boolean isFull() {
         return index.entries() >= maxEntries - 1;
     }

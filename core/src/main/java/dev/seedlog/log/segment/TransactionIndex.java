@@ -11,10 +11,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The aborted transactions with a marker in this segment, in the order of the markers. An entry has 34 bytes: version 0
- * (16 bits), producer id, first offset, last offset, last stable offset. The file only exists if there are entries.
+ * A segment's transaction index, which lists the transactions whose abort markers are in the segment, in marker order.
+ * Each 34-byte entry holds a 16-bit version (0), the producer id, first offset, last offset and last stable offset. The
+ * file is created when the first entry is added.
  *
- * <p>The entries hide records from consumers, and let compaction remove them. So each use checks the whole file.
+ * <p>A corrupt entry could hide records from consumers or cause compaction to delete them, so every lookup verifies the
+ * checksum of the entire file.
  */
 public final class TransactionIndex {
 
@@ -89,8 +91,8 @@ public final class TransactionIndex {
     /**
      * Adds the transactions that have records between {@code fetchOffset} and {@code upperBound}.
      *
-     * @return whether later segments cannot have any more of them
-     * @throws CorruptFileException if the file has changed
+     * @return true if later segments cannot contain any more matching transactions
+     * @throws CorruptFileException if the file does not match its checksum
      */
     public boolean collect(long fetchOffset, long upperBound, List<AbortedTransaction> found) {
         if (entries == 0) {
@@ -117,7 +119,7 @@ public final class TransactionIndex {
         return checksum;
     }
 
-    /** Reads all entries, and returns whether they have their checksum and are all that the file has. */
+    /** Reads all entries, and returns whether the file has the expected checksum and size. */
     boolean isIntact() {
         return file == null || context.disk().exists(path) && file.size() == (long) entries * ENTRY_BYTES
                 && checksumFrom(0, (buffer, at) -> {}) == checksum;
@@ -126,7 +128,7 @@ public final class TransactionIndex {
     /** Removes the transactions whose marker is at {@code offset} or later. */
     void truncateTo(long offset) {
         int kept = entries;
-        // Entries that the file has lost stay, so that the checksum shows their loss.
+        // Keep counting entries that are missing from the file, so that the checksum still reveals the loss.
         while (kept > 0 && requireNonNull(file).size() >= (long) kept * ENTRY_BYTES
                 && get(kept - 1).lastOffset() >= offset) {
             kept--;
@@ -138,7 +140,7 @@ public final class TransactionIndex {
         }
     }
 
-    /** Removes all entries, also those of a file that was not opened. */
+    /** Removes all entries, truncating an existing file even if it has not been opened. */
     void reset() {
         if (file == null && context.disk().exists(path)) {
             file = LogFile.open(context, path, OpenMode.READ_WRITE);
@@ -155,7 +157,7 @@ public final class TransactionIndex {
         return entries;
     }
 
-    /** The open file, or null if there are no entries. */
+    /** The open index file, or null if no file has been opened or created. */
     public @Nullable LogFile file() {
         return file;
     }
