@@ -7,13 +7,13 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.env.Clock;
 
 /**
- * This shard's part of a broker's limit for bytes to or from the object store (KIP-956). Unused quota is saved for the
- * length of all windows.
+ * Enforces one shard's portion of a broker-wide byte rate quota for object store uploads or reads (KIP-956). Unused
+ * quota accumulates for up to the combined length of all quota windows. The settings are:
  * <ul>
  * <li>Uploads: {@code remote.log.manager.copy.max.bytes.per.second}, {@code remote.log.manager.copy.quota.window.num}
- * and {@code remote.log.manager.copy.quota.window.size.seconds}.
+ *     and {@code remote.log.manager.copy.quota.window.size.seconds}.
  * <li>Reads: {@code remote.log.manager.fetch.max.bytes.per.second}, {@code remote.log.manager.fetch.quota.window.num}
- * and {@code remote.log.manager.fetch.quota.window.size.seconds}.
+ *     and {@code remote.log.manager.fetch.quota.window.size.seconds}.
  * </ul>
  */
 final class BrokerQuota {
@@ -29,10 +29,10 @@ final class BrokerQuota {
     }
 
     /**
-     * Sets the limit.
+     * Sets the rate limit.
      *
-     * @param bytesPerSecond that of the broker; {@link Long#MAX_VALUE} for none
-     * @param share the part of it for this shard, above 0
+     * @param bytesPerSecond the limit for the entire broker, or {@link Long#MAX_VALUE} for no limit
+     * @param share the fraction of the broker's limit that this shard may use, greater than 0
      */
     void limit(long bytesPerSecond, double share) {
         isLimited = bytesPerSecond != Long.MAX_VALUE;
@@ -41,7 +41,10 @@ final class BrokerQuota {
         }
     }
 
-    /** The time until more bytes may be taken, but at most a second, because the limit may change; 0 for now. */
+    /**
+     * Returns how long to wait before transferring more bytes, or 0 if no wait is needed. The wait is capped at one
+     * second, because the limit may change in the meantime.
+     */
     long waitNanos() {
         return isLimited ? Math.min(Nanos.ofSeconds(1), bytes.nanosOwed(clock.nanoTime())) : 0;
     }

@@ -8,13 +8,14 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The memory of a shard's cached chunks, which is outside the heap and reused. On the heap, chunks live long enough for
- * the collector to copy them, and its pauses would delay producers by hundreds of milliseconds.
+ * A per-shard pool of off-heap buffers for caching the chunks of remote segments. On the heap, cached chunks would live
+ * long enough for the garbage collector to copy them, and the resulting pauses would delay producers by hundreds of
+ * milliseconds.
  */
 final class ChunkBuffers {
     /** Smaller buffers are not worth a native allocation. */
     private static final int MIN_DIRECT_BYTES = 64 * 1024;
-    /** A chunk that would use less of a buffer stays on the heap. */
+    /** A chunk smaller than the buffer size divided by this value is stored on the heap instead of in the pool. */
     private static final int MIN_USED_DIVISOR = 4;
 
     private final int bufferBytes;
@@ -24,12 +25,12 @@ final class ChunkBuffers {
         this.bufferBytes = bufferBytes;
     }
 
-    /** The memory that a chunk of this size takes. */
+    /** Returns the memory needed to cache a chunk of the given size. */
     int memoryBytes(int chunkBytes) {
         return fits(chunkBytes) ? bufferBytes : chunkBytes;
     }
 
-    /** Whether a chunk of this size gets a buffer that is reused. */
+    /** Returns whether a chunk of the given size is stored in a pooled buffer. */
     boolean fits(int chunkBytes) {
         return chunkBytes >= bufferBytes / MIN_USED_DIVISOR && chunkBytes <= bufferBytes;
     }
@@ -50,12 +51,13 @@ final class ChunkBuffers {
                 return new UnsafeBuffer(ByteBuffer.allocateDirect(bufferBytes));
             }
         } catch (OutOfMemoryError e) {
-            // Connections have taken the direct memory, and their budget leaves as much of the heap.
+            // Connections have used up the direct memory. Their budget leaves an equal amount of heap free, so fall
+            // back to the heap.
         }
         return new UnsafeBuffer(new byte[bufferBytes]);
     }
 
-    /** Leaves the free buffers to the collector. */
+    /** Releases the unused buffers to the garbage collector. */
     void dropFree() {
         free.clear();
     }

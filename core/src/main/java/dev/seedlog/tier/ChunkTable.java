@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Divides the batches of an upload into {@link Chunk}s. A larger batch is a chunk of its own. */
+/**
+ * Groups the record batches of a segment being uploaded into {@link Chunk}s of a limited size. A batch that exceeds the
+ * size limit gets its own chunk.
+ */
 final class ChunkTable {
     private final int maxBytes;
     private final List<Chunk> chunks = new ArrayList<>();
@@ -20,7 +23,7 @@ final class ChunkTable {
         this.maxBytes = maxBytes;
     }
 
-    /** Adds the next batch, which is at this position of an array. */
+    /** Adds the next batch, which starts at index {@code at} of {@code bytes}. */
     void add(RecordBatch batch, byte[] bytes, int at) {
         if ((long) sizeBytes + batch.sizeBytes() > maxBytes) {
             endChunk();

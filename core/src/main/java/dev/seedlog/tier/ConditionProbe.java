@@ -11,7 +11,10 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Tests whether the store honors the conditions of a put. Without them, a former leader could overwrite a manifest. */
+/**
+ * Tests whether the object store enforces conditional writes ({@code If-Match} and {@code If-None-Match}). Without
+ * conditional writes, a former leader could overwrite the current leader's manifest.
+ */
 final class ConditionProbe {
     private final TierContext context;
     private final TaskSteps steps;
@@ -19,9 +22,9 @@ final class ConditionProbe {
     private final StoreDone<Optional<String>> done;
 
     /**
-     * Prepares a test.
+     * Creates the probe without starting it.
      *
-     * @param done gets the header that the store has ignored, if there is one
+     * @param done receives the name of the header that the object store ignored, or empty if both are enforced
      */
     ConditionProbe(TierContext context, TaskSteps steps, StoreDone<Optional<String>> done) {
         this.context = context;

@@ -4,8 +4,9 @@ import dev.seedlog.env.store.StoreError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes a damaged object from responses that were damaged on their way. Only a damaged object returns the same
- * wrong bytes each time, and the error of a read names their size and checksum.
+ * Distinguishes an object that is corrupt in the object store from a response that was corrupted in transit. Only a
+ * corrupt object returns the same wrong bytes on every read. A read error includes the size and checksum of the bytes
+ * received, so three identical errors in a row are treated as confirmation.
  */
 final class DamagedReads {
 
@@ -14,7 +15,7 @@ final class DamagedReads {
     private @Nullable StoreError last;
     private int count;
 
-    /** Counts a failed read. Returns whether the object is certainly damaged or missing. */
+    /** Records a failed read, and returns whether the object is now confirmed to be corrupt or missing. */
     boolean confirms(StoreError error) {
         count = error.equals(last) ? count + 1 : 1;
         last = error;

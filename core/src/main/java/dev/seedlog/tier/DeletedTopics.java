@@ -20,11 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the objects of deleted topics, on the first broker. A topic counts as deleted if the metadata has its
- * tombstone, or the store has its marker. The marker is written before any object goes, so tools see the deletion too.
- * A topic that the metadata merely lacks is never deleted: the metadata may have been restored from a backup.
+ * Removes the data of deleted topics from the object store. Only the active broker with the lowest id does this work.
  *
- * <p>A former leader's writes may arrive late. So a marker stays until its topic has been empty for a sweep interval.
+ * <p>A topic counts as deleted if the cluster metadata contains a tombstone for it, or if the object store contains a
+ * deletion marker for it. The marker is written before any object is removed, so that tools can see the deletion too. A
+ * topic that is merely absent from the metadata is never removed, because the metadata may have been restored from a
+ * backup.
+ *
+ * <p>Writes from a former leader may arrive late. The marker is therefore kept until the topic has had no objects for a
+ * full sweep interval.
  */
 final class DeletedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
@@ -50,7 +54,7 @@ final class DeletedTopics {
         sweeping.stop();
     }
 
-    /** A topic was deleted that may have objects. */
+    /** Requests a sweep after the deletion of a topic that may have data in the object store. */
     void onDeleted() {
         sweepsAgain = true;
         if (!isSweeping) {
@@ -93,10 +97,10 @@ final class DeletedTopics {
         return id != null && context.metadata.image().storage().deletedTopics().contains(id);
     }
 
-    /** This broker's metadata may lag, or be older than the marker. */
+    /** Returns whether the topic still exists in this broker's metadata, which may lag or predate the marker. */
     private boolean exists(String topicPart) {
         Uuid id = BucketLayout.topicIdOf(topicPart);
-        // No broker has written a marker without an id.
+        // Brokers never write a marker without a topic id, so leave such a key alone.
         return id == null || context.metadata.image().topics().topic(id) != null;
     }
 
@@ -126,7 +130,7 @@ final class DeletedTopics {
         String topic = unswept.getFirst();
         Deque<String> keys = new ArrayDeque<>();
         for (ListedObject object : objects) {
-            // Manifests go first, so that none lists a deleted object.
+            // Delete manifests first, so that no manifest refers to a deleted object.
             if (SegmentName.ofKey(object.key()) == null) {
                 keys.addFirst(object.key());
             } else {
@@ -163,7 +167,7 @@ final class DeletedTopics {
             delete(keys);
         }, error -> {
             if (error.kind() == StoreError.Kind.REJECTED) {
-                // A locked object must not keep those of other topics. The next sweep tries this topic again.
+                // A locked object must not block the cleanup of other topics. The next sweep retries this topic.
                 keys.clear();
             }
             sweeping.retry(error, () -> delete(keys));

@@ -4,16 +4,19 @@ import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.SegmentName;
 import org.jspecify.annotations.Nullable;
 
-/** The reasons for which a segment's object may go while its topic exists. Each is a recorded fact with a bound. */
+/**
+ * The reasons that allow a remote segment to be deleted from the object store while its topic still exists. Each reason
+ * is based on a recorded fact that applies to a bounded range of offsets or leader epochs.
+ */
 public enum DeletionReason {
-    /** Tiering was turned off after the leader epoch of the upload. */
+    /** Tiered storage was disabled after the leader epoch in which the segment was uploaded. */
     TURNED_OFF,
-    /** Retention or DeleteRecords has passed the segment's end. */
+    /** Retention or DeleteRecords has advanced the log start offset to or beyond the segment's end offset. */
     BELOW_START,
-    /** Listed segments have the same records. */
+    /** Other segments in the manifest contain the same records. */
     DUPLICATE;
 
-    /** The reason for a segment; null if it must stay. */
+    /** Returns the reason why the segment may be deleted, or null if it must be kept. */
     public static @Nullable DeletionReason of(SegmentName name, PartitionManifest manifest, int turnOffEpoch) {
         if (manifest.segments().lists(name) || name.leaderEpoch() > manifest.leaderEpoch()) {
             return null;

@@ -24,28 +24,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the log of an elected replica with the uploads, before it leads. A replica with a lost disk ends at offset
- * 0 although the store has 60 records, and would give their offsets out again. So a log that is a prefix of the uploads
- * is emptied, and continues at their end with their producers.
+ * Prevents a newly elected leader from reusing offsets that already exist in remote storage.
  *
- * <p>A replica that is known to have lost records waits for the store. One that has merely restarted waits only until a
- * request fails, or for some seconds, because an outage must not stop its producers.
+ * <p>For example, a replica that lost its disk has log end offset 0 while the object store holds 60 records. As leader,
+ * it would assign offsets 0 to 59 a second time. The replica therefore compares its local log with the remote log
+ * before it starts leading. If the local log is a prefix of the remote log, the local log is emptied and restarted at
+ * the remote end offset, with the producer state from the last remote segment.
+ *
+ * <p>A replica that is known to have lost records waits until the object store is available. A replica that has merely
+ * restarted stops waiting if the first manifest read fails or takes more than a few seconds, because an object store
+ * outage must not block producers.
  */
 final class LeaderCatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderCatchUp.class);
     private static final long MAX_OPTIONAL_WAIT_NANOS = Nanos.ofSeconds(3);
 
-    /** The steps, in their order. */
+    /** The catch-up steps, in order. Steps that are not needed are skipped. */
     private enum State {
-        /** The end of the uploads is not known yet. */
+        /** The remote end offset is not known yet. */
         SEARCHING,
-        /** The log is to set its records aside, because no verification shows that the store has them. */
+        /** The local records must be quarantined, because they have no verified copy in the object store. */
         SETTING_ASIDE,
-        /** The log is to be emptied, and to start at the end of the uploads. */
+        /** The local log must be emptied and restarted at the remote end offset. */
         RESTARTING,
-        /** The empty log is to get the producers. */
+        /** The producer state must be installed in the local log. */
         INSTALLING,
-        /** The producers are on their way to the disk. */
+        /** The producer state is being flushed to disk. */
         FLUSHING,
         /** The replica may lead. */
         DONE
@@ -62,11 +66,11 @@ final class LeaderCatchUp {
     private final Map<SegmentName, RemoteSegments> described = new TreeMap<>();
     private State state = State.SEARCHING;
     private long uploadedEndOffset;
-    /** The index of the last upload, if the log continues directly after it. */
+    /** The index of the last remote segment, if the local log continues directly after that segment. */
     private @Nullable SegmentIndex last;
 
     /**
-     * Sends nothing before {@link #start}.
+     * Creates the task. No request is sent until {@link #start} is called.
      *
      * @param onProgress called when {@link #advance} can take its next step
      */
@@ -95,7 +99,10 @@ final class LeaderCatchUp {
         }, error -> continueWith(State.DONE)));
     }
 
-    /** A log that ends with the uploads may still lack their producers, or the markers of their transactions. */
+    /**
+     * Returns the lowest remote end offset that requires a catch-up. Even if the local and remote logs end at the same
+     * offset, the local log may be missing producer state or transaction markers.
+     */
     private long minEndToContinue() {
         boolean lacksState = log.tiers().lacksProducers() || !openTransactions().isEmpty();
         return Math.max(1, log.logEndOffset() + (lacksState ? 0 : 1));
@@ -131,7 +138,7 @@ final class LeaderCatchUp {
         int writerEpoch = Math.max(found.maxLeaderEpoch(), stored == null ? -1 : stored.leaderEpoch());
         uploadedEndOffset = uploaded.endOffset();
         if (uploadedEndOffset > log.logEndOffset() && writerEpoch >= leaderEpoch) {
-            // New records would get offsets and epochs that others already have.
+            // Leading now would give new records offsets and leader epochs that uploaded records already use.
             steps.retryQuietly(tier.laterLeader(writerEpoch, leaderEpoch), this::search);
         } else if (uploadedEndOffset < minEndToContinue() || !Lineage.precedes(log, uploaded, writerEpoch)) {
             continueWith(State.DONE);
@@ -144,13 +151,16 @@ final class LeaderCatchUp {
         }
     }
 
-    /** Whether no object confirms the records after the log's end. The manifest may be from a clone's store. */
+    /**
+     * Returns whether the manifest lists segments beyond the local log end offset, but none of them is intact in the
+     * object store. Such a manifest may have come from the object store of a cloned cluster.
+     */
     private boolean isOnlyInManifest(RemoteSegments uploaded, List<ListedObject> listing) {
         List<RemoteSegment> later = uploaded.between(log.logEndOffset(), uploadedEndOffset);
         return !later.isEmpty() && tier.objects.findBroken(later, listing).size() == later.size();
     }
 
-    /** Whether the store has all local records in verified objects. */
+    /** Returns whether every local record has a verified copy in the object store. */
     private boolean isVerified(RemoteSegments uploaded, List<ListedObject> listing) {
         List<RemoteSegment> needed = uploaded.between(log.logStartOffset(), log.logEndOffset());
         return uploaded.startOffset() <= log.logStartOffset()
@@ -189,8 +199,9 @@ final class LeaderCatchUp {
     }
 
     /**
-     * Takes the next step, and returns whether the replica may lead. Only this method changes the log, because only its
-     * caller knows that the replica is still elected. The caller returns each time that the log becomes appendable.
+     * Takes the next step, and returns whether the replica may start leading. Only this method modifies the log,
+     * because only its caller knows that the replica is still the elected leader. The caller invokes it again whenever
+     * the log becomes appendable.
      */
     boolean advance() {
         if (state == State.SETTING_ASIDE) {
@@ -215,8 +226,9 @@ final class LeaderCatchUp {
     }
 
     /**
-     * Passes on the transactions whose markers were lost, each with whether it was committed. An upload ends below the
-     * last stable offset, so all transactions in it have ended, and its index lists the aborted ones.
+     * Calls {@code action} for each transaction whose marker was lost, passing true if the transaction was committed.
+     * The outcome is known because only records below the last stable offset are uploaded: every transaction in a
+     * remote segment has completed, and the segment index lists the aborted transactions.
      */
     void forEachLostMarker(BiConsumer<ProducerEntry, Boolean> action) {
         if (last != null) {

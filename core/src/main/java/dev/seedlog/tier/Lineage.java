@@ -8,22 +8,27 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Compares uploaded records with a local log by their leader epochs. Equal epochs at an offset mean equal logs. */
+/**
+ * Uses leader epochs to determine whether a partition's remote segments and local log share the same history. Two logs
+ * that have the same leader epoch at an offset are identical up to that offset.
+ */
 final class Lineage {
     private Lineage() {
     }
 
-    /** Whether the log has the record before {@code endOffset}, and it is of this epoch. */
+    /** Returns whether the log contains offset {@code endOffset - 1} and that offset has the given leader epoch. */
     static boolean endsWith(PartitionLog log, long endOffset, int epoch) {
         return epoch >= 0 && endOffset > log.logStartOffset() && endOffset <= log.logEndOffset()
                 && log.leaderEpochs().epochOf(endOffset - 1) == epoch;
     }
 
     /**
-     * Whether uploads that reach the end of a log are at least as recent: it is their prefix, or they have replaced its
-     * last records.
+     * Returns whether the remote log is at least as recent as the local log: either the local log is a prefix of the
+     * remote log, or the remote log supersedes the last local records. The remote log must extend at least to the local
+     * log end offset.
      *
-     * @param writerEpoch the last leader that has written to the store, in case that all uploads have expired
+     * @param writerEpoch the epoch of the last leader that wrote to the object store, used if all remote segments have
+     *     expired
      */
     static boolean precedes(PartitionLog log, RemoteSegments uploaded, int writerEpoch) {
         long lastOffset = log.logEndOffset() - 1;
@@ -35,13 +40,13 @@ final class Lineage {
     }
 
     /**
-     * The offset from which a manifest no longer describes a leader's log. Below the manifest's end, that needs an
-     * unclean election or a loss of data.
+     * Returns the offset at which the manifest stops matching the leader's log. This is the manifest's end offset,
+     * unless there was an unclean election or data loss.
      */
     static long agreedEnd(PartitionLog log, PartitionManifest manifest) {
         RemoteSegments uploaded = manifest.segments();
         LeaderEpochs local = log.leaderEpochs();
-        // The manifest cannot know records of later leaders. Not even its start offset applies to them.
+        // Nothing in the manifest, not even its start offset, applies to records written by later leaders.
         long writerEnd = log.endOffsetFor(manifest.leaderEpoch()).endOffset();
         long limit = Math.min(uploaded.endOffset(), writerEnd < 0 ? log.logEndOffset() : writerEnd);
         long localStart = log.logStartOffset();
@@ -50,7 +55,8 @@ final class Lineage {
         local.entries().forEach(entry -> changes.add(entry.startOffset()));
         for (long offset : changes.headSet(limit)) {
             int uploadedEpoch = uploaded.epochOf(offset);
-            // Of the records before its start, the log only knows that they have no later epoch than its first one.
+            // For records below the local log start offset, we only know that their epoch cannot be higher than the
+            // epoch of the first local record.
             int localEpoch = local.epochOf(Math.max(offset, localStart));
             if (uploadedEpoch >= 0 && localEpoch >= 0
                     && (offset < localStart ? uploadedEpoch > localEpoch : uploadedEpoch != localEpoch)) {

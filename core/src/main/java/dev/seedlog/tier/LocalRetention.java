@@ -17,11 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes a replica's segments that are beyond {@code local.retention.ms} or {@code .bytes}, once the store has their
- * records. The manifest must list them with the same leader epoch, and a listing must show their objects as verified.
+ * Enforces {@code local.retention.ms} and {@code local.retention.bytes} on one replica. An expired local segment is
+ * deleted only when its records are safely in the object store: the manifest must list them with the same leader epoch,
+ * and an object listing must show that the remote copy has been verified (read back and checksummed).
  *
- * <p>The verification happens just before the first local copy goes, because only until then can a damaged object be
- * uploaded again. A follower leaves it to its leader for some intervals, so that the cluster reads each object once.
+ * <p>Verification happens just before the first replica deletes its local copy, because that is the last chance to
+ * upload a corrupt object again. A follower gives the leader a few task intervals to do the verification, so that the
+ * cluster normally reads each object only once.
  */
 final class LocalRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LocalRetention.class);
@@ -32,7 +34,7 @@ final class LocalRetention {
     private boolean isRunning;
     private @Nullable RemoteSegment suspect;
     private @Nullable ObjectVerification verification;
-    /** The segment that was last found without a verification, and the time from which this replica may read it. */
+    /** The unverified segment found most recently. This replica may verify it from {@code verifyAtNanos} on. */
     private @Nullable RemoteSegment unverified;
     private long verifyAtNanos;
 
@@ -52,12 +54,12 @@ final class LocalRetention {
         }
     }
 
-    /** Ends the wait for a verification by the former leader. */
+    /** Stops waiting for the former leader to verify a segment. */
     void onElected() {
         unverified = null;
     }
 
-    /** Begins a check, unless one is running. */
+    /** Starts a retention check, unless a check is already running. */
     void advance() {
         if (!isRunning) {
             begin();
@@ -76,7 +78,7 @@ final class LocalRetention {
         }
         tier.objects.readManifest(BucketLayout.MANIFEST, steps.then(this::onManifest, error -> {
             if (error.kind() == StoreError.Kind.NOT_FOUND) {
-                // The leader has not written it yet.
+                // The leader has not written the manifest yet.
                 end();
             } else {
                 steps.retry(error, this::end);
@@ -88,7 +90,10 @@ final class LocalRetention {
         confirm(manifest.isVoid(tier.turnOffEpoch()) ? null : manifest.segments());
     }
 
-    /** An only replica has no leader to repair it. So it deletes damaged segments early, and serves their uploads. */
+    /**
+     * Returns the offset below which local segments are due for deletion. If the partition has a single replica, no
+     * other broker can repair corrupt segments, so they are deleted early and served from remote storage.
+     */
     private long expiredEnd() {
         RemoteSegments claimed = tier.claimedSegments();
         return Math.max(tier.local.expiredEnd(),
@@ -122,7 +127,10 @@ final class LocalRetention {
         }, error -> steps.retry(error, this::end)));
     }
 
-    /** A copy may have replaced the store since its last check. The listed objects would then be only in that copy. */
+    /**
+     * Checks the object store's identity again before deleting local segments. The object store may have been replaced
+     * by a copy since the last check, in which case the listed objects might exist only in that copy.
+     */
     private void deleteAfterCheck(RemoteSegments uploaded, long maxOffset, int generation, Runnable next) {
         if (!mayDeleteBelow(deletableEnd(uploaded, maxOffset))) {
             next.run();
@@ -141,7 +149,7 @@ final class LocalRetention {
     private void verify(RemoteSegment segment) {
         TierSettings settings = tier.context.settings;
         if (!segment.equals(unverified)) {
-            // A follower that has verified the last segment has waited for its leader in vain.
+            // A follower that had to verify the previous segment itself does not wait for the leader again.
             boolean waits = !tier.isLeader() && verification == null;
             unverified = segment;
             verifyAtNanos = tier.context.nowNanos() + (waits ? INTERVALS_FOR_LEADER * settings.intervalNanos() : 0);
@@ -154,7 +162,7 @@ final class LocalRetention {
             tier.onIntact(segment);
             begin();
         }, error -> {
-            // The next listing judges a missing object.
+            // A missing object is handled by the next object listing.
             if (error.kind() == StoreError.Kind.DAMAGED) {
                 verifyAtNanos = tier.context.nowNanos() + settings.sweepIntervalNanos();
                 tier.onBroken(segment, error);
@@ -164,7 +172,10 @@ final class LocalRetention {
         verification.start();
     }
 
-    /** The end of the expired segments whose records are all among these, and below a limit; 0 if there is none. */
+    /**
+     * Returns the end offset of the expired local segments that lie below {@code maxOffset} and are fully covered by
+     * {@code uploaded}, or 0 if there are no such segments.
+     */
     private long deletableEnd(RemoteSegments uploaded, long maxOffset) {
         if (!tier.local.isUsable()) {
             return 0;
@@ -176,7 +187,7 @@ final class LocalRetention {
 
     private long firstBrokenOffset(List<RemoteSegment> needed, List<ListedObject> listing) {
         for (var broken : tier.objects.findBroken(needed, listing).entrySet()) {
-            // The first time, the leader may have dropped the segment since the manifest was read.
+            // Report only the second occurrence: the leader may have removed the segment after we read the manifest.
             if (broken.getKey().equals(suspect)) {
                 tier.onBroken(broken.getKey(), broken.getValue());
             }

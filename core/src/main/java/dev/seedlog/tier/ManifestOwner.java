@@ -21,34 +21,42 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader's hold on the manifest of its partition, for one leader epoch. It reads the manifest, fits it to the local
- * log, and claims it by writing its epoch. Each later change is a compare-and-swap, one at a time.
+ * Maintains a partition's manifest, the object that lists its remote segments, on behalf of the partition leader. An
+ * instance lasts for one leader epoch.
  *
- * <p>A put that has timed out may take effect at any later time, until another one succeeds. So a put is repeated until
- * the version has changed, and a segment stays {@linkplain #mayList pending} until then.
+ * <p>A former leader may still be writing to the object store. To fence it, the new leader reads the manifest,
+ * reconciles it with the local log, and <em>claims</em> it by writing it back with the new leader epoch. Every write is
+ * a compare-and-swap, and writes are issued one at a time.
  *
- * <p>Records that the leader cannot find are not deleted records. Suppose that a restored store has the offsets 0 to
- * 49, and the local log begins at 60. A start of 60 would close the gap, and order the deletion of 50 good records. So
- * the leader claims nothing, serves both sides, and waits for the objects or for a deletion that passes the gap.
+ * <p>A write that timed out can still take effect at any time until another write succeeds. The write is therefore
+ * retried until the manifest's version has changed. Until then, a segment that is being added remains
+ * {@linkplain #mayList pending}, which protects it from deletion.
  *
- * <p>Invariants: a written manifest has no gap, and only {@link #deleteBelow} gives it a new deletion.
+ * <p>Records that the leader cannot find must not be treated as deleted. Suppose that an object store restored from a
+ * backup holds offsets 0 to 49, and the local log starts at offset 60. Advancing the log start offset to 60 would close
+ * the gap, but would also delete 50 good records. Instead, the leader leaves the manifest unclaimed and serves reads on
+ * both sides of the gap. It waits until the missing objects are restored, or until retention or DeleteRecords advances
+ * the log start offset past the gap.
+ *
+ * <p>Invariants: a manifest with a gap is never written, and only {@link #deleteBelow} can mark additional records as
+ * deleted.
  */
 final class ManifestOwner {
     private static final Logger LOG = LoggerFactory.getLogger(ManifestOwner.class);
 
-    /** The relation of this leader to the stored manifest. */
+    /** The state of this leader's claim on the stored manifest. */
     private enum State {
-        /** The manifest is being read, fitted to the log, and written with this leader's epoch. */
+        /** The manifest is being read, reconciled with the local log, and written with this leader's epoch. */
         CLAIMING,
-        /** The uploads do not meet the local log. No request is under way, and {@link #reload} looks again. */
+        /** Some offsets are missing from both tiers. No request is in flight; {@link #reload} searches again. */
         GAP,
-        /** This leader has written the manifest last, and no request is under way. */
+        /** This leader was the last to write the manifest, and no request is in flight. */
         CLAIMED,
         /** The manifest is claimed, and is being read again or replaced. */
         UPDATING
     }
 
-    /** An order of retention or of DeleteRecords. */
+    /** A request from retention or DeleteRecords to delete all records below an offset. */
     private record Deletion(long belowOffset, String reason) {
     }
 
@@ -57,21 +65,31 @@ final class ManifestOwner {
     private final Runnable onChanged;
     private final TaskSteps steps;
     private final Probes probes;
-    /** The indexes that were read since the last claim. A leader with a gap searches again and again. */
+    /** Caches the segment indexes read since the last claim, because a leader with a gap searches repeatedly. */
     private final Map<SegmentName, RemoteSegments> described = new TreeMap<>();
     private State state = State.CLAIMING;
-    /** The stored manifest after it was fitted to the log; null until then, and while a later leader has it. */
+    /**
+     * The stored manifest, reconciled with the local log. Null until the manifest is loaded, and while a leader with a
+     * higher epoch owns it.
+     */
     private @Nullable PartitionManifest current;
+
+    /** The condition for the next write: the manifest must still be as this leader last read or wrote it. */
     private PutCondition unchanged = PutCondition.IF_ABSENT;
-    /** The {@linkplain StoreCheck#generation generation} of the store when the last read began. */
+
+    /** The value of {@link StoreCheck#generation} when the last manifest read started. */
     private int readGeneration;
+
+    /** The uploaded segment that is waiting to be added to the manifest, or null. */
     private @Nullable RemoteSegments pending;
+
+    /** The deletion request with the highest offset in this leader epoch. */
     private Deletion deletion = new Deletion(0, "");
 
     /**
-     * Reads nothing before {@link #start}.
+     * Creates the owner. The manifest is not read until {@link #start} is called.
      *
-     * @param onChanged called when the segments, the claim or the pending segment may have changed
+     * @param onChanged called when the segment list, the claim or the pending segment may have changed
      */
     ManifestOwner(PartitionTier tier, int leaderEpoch, Runnable onChanged) {
         this.tier = tier;
@@ -81,22 +99,28 @@ final class ManifestOwner {
         this.probes = tier.context.env.probes();
     }
 
-    /** The manifest for reads, which may have gaps; null if it is not known. */
+    /** Returns the manifest used to serve reads, which may have gaps, or null if it is not loaded. */
     @Nullable PartitionManifest current() {
         return current;
     }
 
-    /** The manifest if this leader has written it last, in the cluster's store. Only that allows changes of objects. */
+    /**
+     * Returns the manifest if this leader was the last to write it and the {@link StoreCheck} has passed, or null
+     * otherwise. The leader may upload or delete segments only while the result is not null.
+     */
     @Nullable PartitionManifest claimed() {
         return (state == State.CLAIMED || state == State.UPDATING) && tier.context.check.isPassed() ? current : null;
     }
 
-    /** The manifest to which retention applies: the claimed one, or one with a gap, which retention may pass. */
+    /**
+     * Returns the manifest to apply retention to, or null. Unlike {@link #claimed}, this also returns a manifest with a
+     * gap, so that retention can advance past the gap.
+     */
     @Nullable PartitionManifest settled() {
         return state == State.GAP ? current : claimed();
     }
 
-    /** Whether a put of this leader lists the segment, or may still do so. */
+    /** Returns whether the manifest lists the segment, or a pending write by this leader may still add it. */
     boolean mayList(SegmentName name) {
         return current != null && current.segments().lists(name) || pending != null && pending.lists(name);
     }
@@ -109,13 +133,13 @@ final class ManifestOwner {
         return steps.isFailing();
     }
 
-    /** Lists an uploaded segment, unless the manifest has changed so that it no longer fits. */
+    /** Adds an uploaded segment to the manifest, unless the manifest has changed and the segment no longer fits. */
     void publish(RemoteSegments uploaded) {
         pending = uploaded;
         update();
     }
 
-    /** Records the deletion of all records below a committed offset. */
+    /** Records in the manifest that all records below {@code offset} are deleted. These records must be committed. */
     void deleteBelow(long offset, String reason) {
         if (offset > deletion.belowOffset) {
             deletion = new Deletion(offset, reason);
@@ -135,7 +159,7 @@ final class ManifestOwner {
         steps.stop();
     }
 
-    /** Reads the manifest, unless a request is under way. Something else may have changed or damaged it. */
+    /** Reads the manifest again to detect external changes or corruption, unless a request is in flight. */
     void reload() {
         if (state == State.CLAIMED || state == State.GAP) {
             state = state == State.CLAIMED ? State.UPDATING : State.CLAIMING;
@@ -143,7 +167,7 @@ final class ManifestOwner {
         }
     }
 
-    /** Lists the objects that have returned to the store, unless a request is under way. */
+    /** Adds segments that have reappeared in the object store to the manifest, unless a request is in flight. */
     void takeBack() {
         if (state == State.CLAIMED) {
             state = State.CLAIMING;
@@ -157,7 +181,7 @@ final class ManifestOwner {
     }
 
     private void onRead(StoredManifest stored) {
-        // Bit rot leaves the version as it is.
+        // Bit rot does not change the object's version, so also require that the manifest could be decoded.
         boolean isUnchanged = stored.decoded() != null && stored.unchanged().equals(unchanged);
         if (state == State.UPDATING && isUnchanged && !hasGap(requireNonNull(current))) {
             onIdle();
@@ -178,7 +202,7 @@ final class ManifestOwner {
         }
     }
 
-    /** Checks the store after a read, and reads again if a wrong one may have responded. */
+    /** Checks the object store's identity after a read, and reads again if the wrong store may have responded. */
     private void confirmRead(Consumer<Boolean> onResult) {
         tier.context.check.confirm(steps, isPassed -> {
             if (readGeneration == tier.context.check.generation()) {
@@ -196,17 +220,17 @@ final class ManifestOwner {
     private void onFenced(int laterEpoch) {
         probes.hit("tier.manifest.fenced");
         serve(null);
-        // Usually the metadata ends this leadership before the next attempt.
+        // A metadata update usually ends this broker's leadership before the next attempt.
         steps.retryQuietly(tier.laterLeader(laterEpoch, leaderEpoch), this::read);
     }
 
-    /** Replaces a manifest that cannot be used. {@code agreed} has what can still be believed of it. */
+    /** Rebuilds an unusable manifest. {@code agreed} is the part of the stored manifest that can still be trusted. */
     private void rebuild(StoredManifest stored, @Nullable PartitionManifest agreed) {
         new SegmentSearch(tier, steps, agreed, described, found -> {
             if (found.maxLeaderEpoch() > leaderEpoch) {
                 onFenced(found.maxLeaderEpoch());
             } else if (agreed == null && found.isEmpty() && tier.restoredOffset() > 0) {
-                // The restore writes this object after it has created the topic.
+                // The restore tool writes this object only after it has created the topic.
                 steps.retryQuietly(new StoreError(StoreError.Kind.NOT_FOUND,
                         tier.objects.url() + "/" + BucketLayout.RESTORED,
                         "the topic waits for it; run seedlog tier restore again if that was interrupted"), this::read);
@@ -224,7 +248,10 @@ final class ManifestOwner {
         onChanged.run();
     }
 
-    /** Only a check of the store that began after the read shows that the manifest is that of this cluster. */
+    /**
+     * Claims the manifest if it has no gap. This requires an object store check that started after the manifest was
+     * read, because only such a check proves that the manifest belongs to this cluster.
+     */
     private void claim(StoredManifest stored, boolean isStoreChecked) {
         PartitionManifest fitted = requireNonNull(current);
         if (!isStoreChecked) {
@@ -257,7 +284,7 @@ final class ManifestOwner {
         update();
     }
 
-    /** Writes the manifest if it should differ from the stored one, and no request is under way. */
+    /** Writes the manifest if there are unwritten changes and no request is in flight. */
     void update() {
         if (state != State.CLAIMED) {
             return;

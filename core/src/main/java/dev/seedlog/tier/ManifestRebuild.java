@@ -10,28 +10,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a manifest of the segments that a search has found. They may not reach from the last recorded deletion to the
- * local log. The first matching row then says what the missing offsets are:
+ * Rebuilds a partition's manifest from the segments that a {@link SegmentSearch} found in the object store.
  *
- * <pre>
- * the store has failed its check                      a gap: another store may have them
- * the partition has started after them before         before the start
- * this replica has deleted nothing for the store      before the start: its own retention has taken them
- * a manifest or an object is before them              a gap
- * there is neither a manifest nor any object          a gap
- * otherwise                                           before the start: the lost manifest had their deletion
- * </pre>
+ * <p>The segments may not cover every offset between the last recorded deletion and the local log start offset. The
+ * missing offsets are then treated either as a gap (records that should exist) or as expired (below the log start
+ * offset). The first matching rule decides:
+ * <ol>
+ * <li>The object store has failed its {@link StoreCheck}: a gap, because another object store may hold the records.
+ * <li>A previously known log start offset is already past the missing offsets: expired.
+ * <li>This replica has not deleted any local records in reliance on remote copies: expired, because the replica's own
+ *     retention removed the records.
+ * <li>A manifest or a remote segment precedes the missing offsets: a gap.
+ * <li>The partition has neither a manifest nor any remote segment: a gap.
+ * <li>Otherwise: expired, on the assumption that the lost manifest recorded the deletion.
+ * </ol>
  *
- * <p>Such a start is an assumption, and no {@linkplain PartitionManifest#deletedBelow deletion}. Objects before it are
- * set aside, and are listed again once they join the others.
+ * <p>A log start offset inferred by these rules is only an assumption, so it does not count as a
+ * {@linkplain PartitionManifest#deletedBelow recorded deletion}. Remote segments below it are quarantined rather than
+ * deleted, and are added back to the manifest if they become contiguous with the other segments.
  *
- * @param agreed the part of the stored manifest that agrees with the log; null if there is no valid one
+ * @param agreed the part of the stored manifest that matches the local log, or null if there is no valid manifest
  */
 record ManifestRebuild(PartitionTier tier, StoredManifest stored, @Nullable PartitionManifest agreed,
         SegmentSearch.Result found) {
     private static final Logger LOG = LoggerFactory.getLogger(ManifestRebuild.class);
 
-    /** The manifest, which may have gaps. */
+    /** Returns the rebuilt manifest, which may have gaps. */
     PartitionManifest toManifest(boolean isStoreChecked) {
         RemoteSegments chain =
                 found.chain().build(tier.log, agreed == null ? tier.deletedBelow() : agreed.deletedBelow());

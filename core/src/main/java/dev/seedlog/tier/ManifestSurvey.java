@@ -12,7 +12,11 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Compares a store that has no stamp yet with the cluster's logs, one manifest after the other. */
+/**
+ * Checks that an object store contains the data that this cluster expects, by reading partition manifests one at a
+ * time. This identifies the object store until the cluster has written its first fencing token there (see
+ * {@link StoreStamper}).
+ */
 final class ManifestSurvey {
     private final TierContext context;
     private final TaskSteps steps;
@@ -23,9 +27,9 @@ final class ManifestSurvey {
     }
 
     /**
-     * Prepares a survey.
+     * Creates the survey without starting it.
      *
-     * @param done gets the first partition whose manifest or records the store lacks, if there is one
+     * @param done receives the first partition whose manifest or records are missing, or empty if nothing is missing
      */
     ManifestSurvey(TierContext context, TaskSteps steps, StoreDone<Optional<TopicPartition>> done) {
         this.context = context;
@@ -33,7 +37,7 @@ final class ManifestSurvey {
         this.done = done;
     }
 
-    /** Expects the records that this broker, on any shard, has deleted after their upload. */
+    /** Checks that the object store has the records that any shard of this broker deleted locally after upload. */
     void expectOwnUploads() {
         forEachTiered((partition, topicId) -> {
             int turnOffEpoch = turnOffEpoch(partition, topicId);
@@ -45,7 +49,7 @@ final class ManifestSurvey {
         readNext();
     }
 
-    /** Expects a manifest of each tiered partition, which shows that all their leaders use this store. */
+    /** Checks that every tiered partition has a manifest, which shows that all leaders use this object store. */
     void expectAllPartitions() {
         forEachTiered((partition, topicId) -> unread.add(new Expectation(partition, topicId, 0)));
         readNext();
@@ -73,14 +77,17 @@ final class ManifestSurvey {
         }, error -> {
             switch (error.kind()) {
                 case NOT_FOUND -> searchSegments(next);
-                // Its leader can rebuild it only after this survey.
+                // Skip a corrupt manifest: the partition leader cannot rebuild it until this survey has passed.
                 case DAMAGED -> readNext();
                 default -> done.onFailure(error);
             }
         }));
     }
 
-    /** A lost or outdated manifest is rebuilt only after this survey, so the segments must identify the store. */
+    /**
+     * Looks for the expected records in the segment objects. A missing or outdated manifest cannot be rebuilt until
+     * this survey has passed, so the segments have to identify the object store instead.
+     */
     private void searchSegments(Expectation expected) {
         Optional<TopicPartition> lacking = Optional.of(expected.partition);
         if (expected.minEndOffset == 0) {
@@ -96,7 +103,10 @@ final class ManifestSurvey {
         }, done::onFailure));
     }
 
-    /** Whether an object completes an upload of the last expected record. An index is put after its batches. */
+    /**
+     * Returns whether the key is the index of a segment that contains the last expected record. The index is written
+     * after the record batches, so its presence shows that the upload completed.
+     */
     private boolean isLastUpload(String key, Expectation expected) {
         SegmentName name = SegmentName.ofKey(key);
         return name != null && key.endsWith(BucketLayout.INDEX_SUFFIX) && name.baseOffset() < expected.minEndOffset

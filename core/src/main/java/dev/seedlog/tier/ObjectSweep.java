@@ -14,11 +14,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Deletes the objects of a partition that its manifest no longer needs: expired segments, and the leftovers of failed
- * uploads and of former leaders. It also finds listed segments whose objects are missing.
+ * Garbage-collects one partition's objects in the object store. A sweep deletes expired segments, and orphaned objects
+ * left by failed uploads or former leaders. It also detects segments that are in the manifest but whose objects are
+ * missing.
  *
- * <p>An unlisted object stays unless it has a {@link DeletionReason}. The manifest takes it back if it has the records
- * just before the start, or may replace a missing object.
+ * <p>Absence from the manifest is not enough to delete an object: there must also be a {@link DeletionReason}. An
+ * unlisted segment is added back to the manifest if it holds quarantined records just below the log start offset, or if
+ * it can replace a missing segment.
  */
 final class ObjectSweep {
     private static final long NOTHING = -1;
@@ -32,7 +34,7 @@ final class ObjectSweep {
     private boolean isRunning;
     private boolean hasBrokenSegments;
     private boolean hasReturnedObjects;
-    /** The end of the leftovers that can go once the log is uploaded up to there. */
+    /** The highest end offset of the orphaned segments that can be deleted once uploads have reached this offset. */
     private long uncoveredEndOffset;
 
     ObjectSweep(PartitionTier tier, ManifestOwner manifest, Uploader uploader) {
@@ -42,12 +44,12 @@ final class ObjectSweep {
         this.steps = new TaskSteps(tier.context, "delete unlisted objects");
     }
 
-    /** Asks for a sweep of the segments that begin below an offset. {@link #advance} starts it. */
+    /** Requests a sweep of the segments with a base offset below {@code belowOffset}. {@link #advance} starts it. */
     void request(long belowOffset) {
         wantedBelow = Math.max(wantedBelow, belowOffset);
     }
 
-    /** The objects that the running sweep has still to judge or delete. */
+    /** Returns the objects that the running sweep has yet to examine or delete. */
     Collection<ListedObject> backlog() {
         return unlisted;
     }
@@ -83,7 +85,10 @@ final class ObjectSweep {
         }
     }
 
-    /** No upload begins meanwhile, because it would be aborted too. */
+    /**
+     * Lists the objects. A full sweep first aborts incomplete multipart uploads, unless an upload is running. New
+     * uploads are paused during the abort, because they would be aborted too.
+     */
     private void abortUploadsAndList(long belowOffset) {
         if (belowOffset != Long.MAX_VALUE || uploader.uploading() != null) {
             list(belowOffset);
@@ -95,7 +100,7 @@ final class ObjectSweep {
             list(belowOffset);
         };
         tier.objects.store().abortUploads(tier.objects.key(""), steps.then(aborted -> next.run(), error -> {
-            // A missing permission for this must not stop the rest.
+            // Missing permission to abort uploads must not stop the rest of the sweep.
             tier.context.logFailure("abort unfinished uploads", error);
             next.run();
         }));
@@ -105,7 +110,7 @@ final class ObjectSweep {
         PartitionManifest before = manifest.current();
         List<RemoteSegment> expected = before == null ? List.of() : before.segments().between(0, belowOffset);
         tier.objects.list(0, belowOffset, steps.thenOrRetry(listing -> {
-            // Damage that a listing does not show is only found while the leader has the records.
+            // Corruption that an object listing cannot reveal is detected only while the leader has a local copy.
             expected.stream().filter(each -> each.endOffset() <= tier.log.logStartOffset()).forEach(tier::onIntact);
             hasBrokenSegments = tier.hasBrokenSegment();
             hasReturnedObjects = false;

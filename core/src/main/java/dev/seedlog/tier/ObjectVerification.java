@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an uploaded segment back, and marks it as verified for all replicas. It takes the slot of an upload, and reads
- * as many chunks at a time as a part has. So it keeps up with the uploads, and needs no more memory.
+ * Verifies an uploaded segment by reading it back from the object store, and then writes a marker object that tells all
+ * replicas that the segment is verified. A verification occupies one upload slot and reads as much data at a time as
+ * one multipart upload part holds. It therefore keeps pace with uploads without needing additional memory.
  */
 final class ObjectVerification {
     private final PartitionTier tier;
@@ -21,7 +22,7 @@ final class ObjectVerification {
     private final TaskSteps steps;
     private final DamagedReads damagedReads = new DamagedReads();
     private final Runnable resume;
-    /** The memory for a chunk that is larger than a part. */
+    /** The heap reservation for a chunk that is larger than an upload part. */
     private final HeapLoan loan;
     private @Nullable List<Chunk> chunks;
     private int verifiedChunks;
@@ -30,9 +31,10 @@ final class ObjectVerification {
     private boolean hasSlot;
 
     /**
-     * Prepares a verification. It repeats failed requests, and frees its slot in between.
+     * Creates the verification without starting it. Failed requests are retried, and the upload slot is released
+     * between attempts.
      *
-     * @param done fails only if an object is certainly damaged or missing
+     * @param done fails only if an object is confirmed to be corrupt or missing
      */
     ObjectVerification(PartitionTier tier, RemoteSegment segment, StoreDone<String> done) {
         this.tier = tier;
@@ -70,7 +72,7 @@ final class ObjectVerification {
                 advance();
             }, this::onFailed));
         } else if (verifiedChunks < chunks.size()) {
-            // Only repeated reads of one chunk show whether it is damaged.
+            // After a failure, read one chunk at a time: only repeated reads of the same chunk confirm corruption.
             int count = steps.isFailing() ? 1 : TierSettings.CHUNKS_IN_PART;
             readWithinPart(chunks.subList(verifiedChunks, Math.min(chunks.size(), verifiedChunks + count)));
         } else {
@@ -83,7 +85,7 @@ final class ObjectVerification {
         }
     }
 
-    /** A chunk has whole batches, so it can have any size. */
+    /** Reads as many of the chunks as fit in one upload part. Batches are never split, so a chunk can be any size. */
     private void readWithinPart(List<Chunk> next) {
         long sizeBytes = next.stream().mapToLong(Chunk::sizeBytes).sum();
         if (sizeBytes <= tier.context.settings.partBytes(tier.objects.store())) {

@@ -27,21 +27,52 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The tiered storage of one replica, in any role. It is the {@link RemoteLog} of its log while tiering is on. */
+/**
+ * Manages tiered storage for one partition replica, whether it is the leader or a follower.
+ *
+ * <p>A tiered partition keeps its older records in an object store and its recent records on local disk, but clients
+ * must see a single log. While tiered storage is enabled, this class is attached to the local log as its
+ * {@link RemoteLog} and handles the offsets below the local log start offset. A manifest in the object store lists the
+ * remote segments and records the partition's log start offset.
+ *
+ * <p>For example, suppose that the manifest covers offsets 0 to 99 and the local log holds offsets 80 to 129. The log
+ * start offset is 0. A fetch at offset 50 reads from the object store, a fetch at offset 90 reads from local disk, and
+ * the next upload starts at offset 100.
+ *
+ * <p>The work is delegated to the following classes. All of them run on the shard's event loop, and a timer triggers
+ * the periodic work every {@code remote.log.manager.task.interval.ms}.
+ * <ul>
+ * <li>On every replica, {@link LocalRetention} deletes expired local segments that have a verified remote copy.
+ * <li>After an election, {@link LeaderCatchUp} compares the local log with the remote log if the replica may have lost
+ *     records. The periodic work is suspended in the meantime.
+ * <li>On the leader, {@link TierLeader} maintains the manifest, uploads segments and enforces total retention, while
+ *     {@link RemoteReader} serves remote reads.
+ * <li>On a follower that needs offsets the leader no longer has locally, {@link RestartSearch} finds the offset at
+ *     which to restart the local log.
+ * </ul>
+ *
+ * <p>Invariants:
+ * <ul>
+ * <li>Only the leader serves remote reads. A read waits while the manifest is not loaded or the offset is in a gap.
+ * <li>Local records are deleted to match the manifest's start offset only after this leader has claimed the manifest
+ *     (see {@link ManifestOwner}), and only below the high watermark.
+ * <li>A start offset that was merely reported by another leader never causes remote records to be deleted.
+ * </ul>
+ */
 final class PartitionTier implements RemoteLog {
-    /** The problem that each partition has while the store has one. */
+    /** The generic problem that every partition reports while the object store itself has a problem. */
     static final String REQUESTS_FAIL = "its requests to the store fail or wait; see the broker's log";
 
-    /** The time for which a failed read counts. Other reads may succeed in between. */
+    /** How long a failed read is reported as a problem, even if other reads succeed in the meantime. */
     private static final long FAILED_READ_NANOS = Nanos.ofSeconds(60);
 
-    /** The reason that this replica has to believe that its log reaches the end of the uploads. */
+    /** What this replica knows about whether its local log extends at least to the remote end offset. */
     private enum LogEnd {
-        /** Recovery has found that the log lacks records. */
+        /** Log recovery found that records are missing from the end of the log. */
         LOST,
-        /** The log is as the last process has left it, or is a copy of that. */
+        /** The log is as the previous broker process left it, or may have been restored from a copy. */
         UNCONFIRMED,
-        /** The replica has followed or led since then, so the ISR speaks for it. */
+        /** The replica has been a follower or leader since the log was loaded, so the ISR guarantees apply. */
         REPLICATED
     }
 
@@ -49,29 +80,43 @@ final class PartitionTier implements RemoteLog {
     final PartitionLog log;
     final LocalTier local;
     final PartitionObjects objects;
-    /** The reads of an index at which searches for a restart point have failed. */
+    /** Tracks failed segment index reads across {@link RestartSearch} attempts. */
     final DamagedReads restartReads = new DamagedReads();
 
     private final Consumer<PartitionLog> onChanged;
     private final TaskSteps ticks;
     private final LocalRetention localRetention;
     private final RemoteReader reader;
+
+    /** The leader's tasks for the current leader epoch, or null if this replica is not the leader. */
     private @Nullable TierLeader leader;
+
+    /** The catch-up that runs between an election and the start of leadership, or null. */
     private @Nullable LeaderCatchUp catchUp;
+
+    /** Determines whether an election requires a catch-up, and whether the catch-up may time out. */
     private LogEnd logEnd;
-    /** The start that the manifest had last, or that a leader has reported last. It is no reason for a deletion. */
+
+    /**
+     * The log start offset most recently seen in the claimed manifest or reported by a leader. This value never
+     * justifies deleting records.
+     */
     private long lastStartOffset;
-    /** The end of the last deletion in a manifest that this leader has written. */
+    /** The offset below which records are deleted according to the last manifest this leader wrote; 0 on a follower. */
     private long deletedBelow;
-    /** The start that DeleteRecords has asked of this leader. */
+    /** The highest offset that DeleteRecords has requested from this leader. Kept across consecutive leader epochs. */
     private long requestedStartOffset;
+
+    /** The remote segment most recently found to be missing or corrupt, or null. */
     private @Nullable SegmentName brokenSegment;
+
+    /** The time until which {@link #problem} reports the last failed remote read. */
     private long readsFailUntilNanos;
 
     /**
-     * Starts as a follower.
+     * Attaches to the log in the follower role.
      *
-     * @param onChanged called when the start has moved, or waiting requests may be able to continue
+     * @param onChanged called when the log start offset has changed or waiting requests may be able to continue
      */
     PartitionTier(TierContext context, PartitionLog log, Consumer<PartitionLog> onChanged) {
         this.context = context;
@@ -88,7 +133,7 @@ final class PartitionTier implements RemoteLog {
         ticks.runIn(Math.floorMod(context.random.nextLong(), context.settings.intervalNanos()), this::tick);
     }
 
-    /** The duties of the leader; null on a follower. */
+    /** Returns the leader's tasks, or null on a follower. */
     @Nullable TierLeader leader() {
         return leader;
     }
@@ -126,7 +171,7 @@ final class PartitionTier implements RemoteLog {
         }
     }
 
-    /** Begins a leader epoch, perhaps directly after another one. */
+    /** Starts leading in the given epoch. The replica may already be the leader in an earlier epoch. */
     void lead(int leaderEpoch) {
         if (leader != null) {
             leader.stop();
@@ -168,7 +213,8 @@ final class PartitionTier implements RemoteLog {
             return;
         }
         followManifest();
-        // With old timestamps, a roll after each upload would start the next upload at once.
+        // Roll only on the timer. If records have old timestamps, rolling after each upload would immediately trigger
+        // the next upload.
         local.rollIfExpired();
         localRetention.advance();
         if (lastStartOffset >= log.logStartOffset() || claimedSegments() != null) {
@@ -190,7 +236,10 @@ final class PartitionTier implements RemoteLog {
         wake();
     }
 
-    /** Deletes the local records below the manifest's start. A new leader's high watermark may still be lower. */
+    /**
+     * Deletes the local records below the manifest's start offset. The deletion stops at the high watermark, which may
+     * still be lower on a new leader.
+     */
     private void followManifest() {
         RemoteSegments claimed = claimedSegments();
         if (claimed != null && claimed.startOffset() > log.logStartOffset() && local.isUsable()) {
@@ -207,26 +256,29 @@ final class PartitionTier implements RemoteLog {
         onChanged.accept(log);
     }
 
-    /** The segments of the manifest, if this replica has written it last. */
+    /** Returns the manifest's segments if this replica has claimed the manifest as leader, or null otherwise. */
     @Nullable RemoteSegments claimedSegments() {
         PartitionManifest claimed = leader == null ? null : leader.manifest.claimed();
         return claimed == null ? null : claimed.segments();
     }
 
-    /** The uploaded segments, if this replica leads and knows them. A wrong store without any tells nothing. */
+    /**
+     * Returns the remote segments, or null unless this replica is the leader and has loaded them. An empty segment list
+     * from an object store that has not passed its check says nothing about the offsets below the local log.
+     */
     @Nullable RemoteSegments loadedSegments() {
         PartitionManifest current = leader == null ? null : leader.manifest.current();
         return current == null || !context.check.isPassed() && current.segments().all().isEmpty()
                 && current.segments().endOffset() < log.logStartOffset() ? null : current.segments();
     }
 
-    /** The offsets that this leader finds in neither tier. */
+    /** Returns the offset ranges that this leader can find in neither local nor remote storage. */
     List<RemoteSegments.Gap> gaps() {
         PartitionManifest current = leader == null ? null : leader.manifest.current();
         return current == null ? List.of() : current.segments().gapsBelow(log.logStartOffset());
     }
 
-    /** The cluster's own store has {@link #gaps}. */
+    /** Reports that the partition has {@link #gaps} even though the object store is confirmed to be the cluster's. */
     void onGap() {
         context.env.probes().hit("tier.manifest.gap");
         context.logFailure("serve all records of " + log.partition(),
@@ -241,7 +293,7 @@ final class PartitionTier implements RemoteLog {
                 + " -p " + log.partition().partition() + " --before " + gaps.get(gaps.size() - 1).toOffset();
     }
 
-    /** The error of a leader that finds the writes of a later one. */
+    /** Creates the error for a leader that finds objects written by a later leader. */
     StoreError laterLeader(int laterEpoch, int leaderEpoch) {
         return new StoreError(StoreError.Kind.CONDITION_FAILED, objects.url(), "it was written in leader epoch "
                 + laterEpoch + ", and this broker is elected in epoch " + leaderEpoch
@@ -252,7 +304,7 @@ final class PartitionTier implements RemoteLog {
         return Math.min(lastStartOffset, log.logStartOffset());
     }
 
-    /** The end of the last deletion that this leader has recorded, whatever an outdated manifest says. */
+    /** Returns the offset below which this leader has recorded a deletion, regardless of any outdated manifest. */
     long deletedBelow() {
         return deletedBelow;
     }
@@ -261,12 +313,12 @@ final class PartitionTier implements RemoteLog {
         return context.turnOffEpoch(log);
     }
 
-    /** The end of the partition's first records, if they are those of another topic; otherwise 0. */
+    /** Returns the end offset of the records that were restored from another topic, or 0 if there are none. */
     long restoredOffset() {
         return turnOffEpoch() > 0 ? 0 : log.config().tiering().restoredOffset(log.partition().partition());
     }
 
-    /** Whether the log has its {@link TieredMarker}. */
+    /** Returns whether the log has a {@link TieredMarker}, meaning that it depends on records in remote storage. */
     boolean reliesOnStore() {
         return TieredMarker.isSet(log, turnOffEpoch());
     }
@@ -292,7 +344,7 @@ final class PartitionTier implements RemoteLog {
         context.metrics.mark(log.partition().topic(), meter, count);
     }
 
-    /** An object of a listed segment is missing or damaged. */
+    /** Called when a segment in the manifest has a missing or corrupt object. */
     void onBroken(RemoteSegment segment, StoreError error) {
         context.env.probes().hit("tier.object.broken");
         context.logFailure("rely on an uploaded segment of " + log.partition(), error);
@@ -302,7 +354,7 @@ final class PartitionTier implements RemoteLog {
         }
     }
 
-    /** A segment was read back without an error, or has returned after its last local copy was deleted. */
+    /** Called when a segment was verified, or has reappeared after its last local copy was deleted. */
     void onIntact(RemoteSegment segment) {
         brokenSegment = segment.name().equals(brokenSegment) ? null : brokenSegment;
     }
@@ -318,7 +370,7 @@ final class PartitionTier implements RemoteLog {
         }
     }
 
-    /** The worst of what is wrong with this partition's tiers, for an operator; null if nothing is. */
+    /** Describes this partition's most serious tiered storage problem for an operator, or returns null if healthy. */
     @Nullable String problem() {
         if (catchUp != null && catchUp.isFailing()) {
             return "it may have lost records, and does not lead before it has compared its log with the store";
@@ -332,7 +384,7 @@ final class PartitionTier implements RemoteLog {
         return isFailing ? REQUESTS_FAIL : null;
     }
 
-    /** Whether a segment that this replica needs is known to be broken. */
+    /** Returns whether a remote segment that this replica needs is known to be missing or corrupt. */
     boolean hasBrokenSegment() {
         RemoteSegments loaded = loadedSegments();
         return brokenSegment != null && (loaded == null ? brokenSegment.endOffset() > log.logStartOffset()
@@ -342,7 +394,8 @@ final class PartitionTier implements RemoteLog {
     @Override
     public long startOffset() {
         RemoteSegments loaded = loadedSegments();
-        // A leader does not pass on what its predecessor has reported: that one may have lacked the store.
+        // A leader does not repeat the start offset that the previous leader reported, because the previous leader may
+        // not have had access to the object store.
         return loaded != null ? loaded.startOffset() : isLeader() ? deletedBelow : lastStartOffset();
     }
 
@@ -360,14 +413,15 @@ final class PartitionTier implements RemoteLog {
     @Override
     public List<EpochEntry> epochs() {
         RemoteSegments loaded = loadedSegments();
-        // A gap may hide whole epochs. A consumer of one of them would seem to have diverged, and be sent back.
+        // Omit the epochs before a gap. A gap may hide entire epochs, and a consumer positioned in such an epoch would
+        // appear to have diverged and be rewound.
         return loaded == null ? List.of() : loaded.afterGapsBelow(log.logStartOffset()).epochs();
     }
 
     @Override
     public Read read(long offset, int maxBytes, boolean minOneBatch, long upperBound, boolean committedOnly) {
         RemoteSegments loaded = loadedSegments();
-        // The fetch waits rather than fail, so that clients do not retry in a hot loop (KAFKA-19599).
+        // The fetch waits instead of failing, so that clients do not retry in a hot loop (KAFKA-19599).
         return loaded == null ? reader.result(LogRead.COLD, List.of())
                 : reader.read(loaded, offset, maxBytes, minOneBatch, upperBound, committedOnly);
     }
@@ -376,7 +430,7 @@ final class PartitionTier implements RemoteLog {
     public @Nullable BatchPosition batchByTimestamp(long timestampMs, long fromOffset) {
         BatchPosition found = reader.batchByTimestamp(requireLoaded(), timestampMs, fromOffset);
         if (gaps().stream().anyMatch(gap -> found == null || gap.fromOffset() < found.baseOffset())) {
-            // A missing record may be the result.
+            // The correct result may be one of the missing records.
             throw new NotLoadedException();
         }
         return found;

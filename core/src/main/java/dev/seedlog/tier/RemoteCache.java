@@ -22,31 +22,36 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The indexes, or the chunks, that a shard has read from the store or is reading. All readers of the same bytes share
- * one request and one copy.
+ * A per-shard LRU cache for the segment indexes or record chunks read from the object store. Concurrent readers of the
+ * same data share one request and one cached copy.
  *
- * <p>An entry is not evicted before its reader had the time to come back for it. If such entries fill the cache,
- * further reads wait in order, and nothing is read ahead. So a fetch of many partitions is slow, but neither exhausts
- * the heap (KAFKA-19763) nor evicts its own reads.
+ * <p>Lookups never block. On a miss, the cache queues a read and notifies the reader when the value is loaded, and the
+ * reader then repeats the lookup. The entry is pinned for a short time so that it is not evicted before the reader
+ * returns. If pinned entries fill the cache, additional reads wait in order and read-ahead stops. A fetch of many
+ * partitions is therefore slow, but it neither exhausts the heap (KAFKA-19763) nor evicts the data it has just
+ * requested.
  *
- * @param <T> the type of the values
+ * @param <T> the type of the cached values
  */
 final class RemoteCache<T> {
-    /** The time for which an entry stays after its last use, if its reader has not reached its end. */
+    /** How long an entry stays pinned after its last use, if it has not been read to the end. */
     private static final long PINNED_NANOS = Nanos.ofSeconds(2);
-    /** The same for an entry that was read to its end. A fetch may read twice before it responds. */
+    /** How long an entry stays pinned after it was read to the end. A fetch may read twice before it responds. */
     private static final long CONSUMED_NANOS = Nanos.ofMillis(20);
-    /** The limit of a pin that is renewed. Otherwise readers that repeat a fetch could keep the cache for ever. */
+    /** The maximum total pin time. Without it, readers that repeat a fetch could occupy the cache forever. */
     private static final long MAX_PINNED_NANOS = Nanos.ofSeconds(10);
-    /** A waiting read is dropped if no reader has asked for it for so long. */
+    /** A queued read is dropped if no reader has requested it for this long. */
     private static final long ABANDONED_NANOS = Nanos.ofSeconds(5);
-    /** A cache without a reader for so long returns its memory. */
+    /** The cache releases its memory after it has been unused for this long. */
     private static final long IDLE_NANOS = Nanos.ofSeconds(60);
     private static final int MAX_WAITING = 1_000;
     private static final int ENTRY_BYTES = 256;
-    /** Each entry counts for at least this part of the limit, because some operations visit them all. */
+    /**
+     * Limits the entry count, because some operations scan all entries. The limit is enforced by charging each entry at
+     * least {@code maxBytes / MAX_ENTRIES}.
+     */
     private static final int MAX_ENTRIES = 2_048;
-    /** The cache holds this many entries even above its limit, because a search by timestamp may need two. */
+    /** This many entries are allowed even above the size limit, because a timestamp lookup may need two. */
     private static final int MIN_ENTRIES = 2;
 
     private final ShardEnv env;
@@ -57,19 +62,25 @@ final class RemoteCache<T> {
     private final Runnable onIdle;
     private final Timer timer;
     private final Timer idle;
-    /** The memory above the limit. */
+    /** The heap reservation for memory used above the size limit. */
     private final HeapLoan loan;
-    /** The entries that are loaded or being loaded, the least recently used one first. */
+    /** The entries that are loaded or loading, least recently used first. */
     private final Map<Key, Entry<T>> entries = new LinkedHashMap<>();
+
+    /** The reads that are waiting for cache capacity, quota or a retry backoff, oldest first. */
     private final Map<Key, Entry<T>> waiting = new LinkedHashMap<>();
+
+    /** The total bytes charged for {@link #entries}. */
     private long usedBytes;
+
+    /** The number of reads that were not queued because the queue was full. */
     private long rejections;
 
     /**
-     * The name of an entry.
+     * Identifies a cache entry.
      *
-     * @param reader tells topics apart that were restored from the same segment
-     * @param chunk the number of a chunk; 0 for an index
+     * @param reader the reader's id, which distinguishes topics that were restored from the same segment
+     * @param chunk the chunk number within the segment, or 0 for a segment index
      */
     record Key(long reader, SegmentName segment, int chunk) implements Comparable<Key> {
         private static final Comparator<Key> ORDER =
@@ -82,10 +93,10 @@ final class RemoteCache<T> {
     }
 
     /**
-     * Something to read.
+     * Describes how to load an entry.
      *
-     * @param sizeBytes the bytes that count for the quota
-     * @param onChanged called when it is loaded, or when a reader that still waits for it has to ask again
+     * @param sizeBytes the bytes charged against the fetch quota
+     * @param onChanged called when the entry is loaded, or when a waiting reader must repeat its lookup
      */
     record Source<T>(Key key, long sizeBytes, long memoryBytes, Consumer<StoreDone<T>> read, Runnable onChanged) {
     }
@@ -96,7 +107,7 @@ final class RemoteCache<T> {
         private @Nullable T value;
         private boolean isLoading;
         private long askedNanos;
-        /** The end of its pin or, after a failure, of its backoff. */
+        /** The time at which the pin expires or, after a failed read, the backoff ends. */
         private long untilNanos;
         private long pinnedSinceNanos;
         private int failures;
@@ -123,9 +134,9 @@ final class RemoteCache<T> {
     }
 
     /**
-     * The value of an entry; null if it is not loaded yet.
+     * Returns the cached value. If the value is not loaded yet, requests it and returns null.
      *
-     * @throws CorruptFileException if the object was missing or damaged several times in a row
+     * @throws CorruptFileException if several consecutive reads found the object missing or corrupt
      */
     @Nullable T get(Source<T> source) {
         long now = env.clock().nanoTime();
@@ -152,7 +163,7 @@ final class RemoteCache<T> {
         return null;
     }
 
-    /** The value of an entry if it is loaded. Otherwise it is read ahead, if that takes nothing from other readers. */
+    /** Returns the cached value. On a miss, returns null and prefetches the value if that delays no other reader. */
     @Nullable T readAhead(Source<T> source) {
         Entry<T> known = entries.get(source.key);
         if (known != null) {
@@ -167,7 +178,7 @@ final class RemoteCache<T> {
         return null;
     }
 
-    /** A reader has reached the end of an entry. */
+    /** Shortens an entry's pin because a reader has read the entry to the end. */
     void onConsumed(Key key) {
         Entry<T> entry = entries.get(key);
         if (entry != null) {
@@ -175,7 +186,10 @@ final class RemoteCache<T> {
         }
     }
 
-    /** A reader still needs an entry, because it waits for the store. That time does not count for its pin. */
+    /**
+     * Keeps an entry whose reader is waiting for another object store read. The wait does not count toward the maximum
+     * pin time.
+     */
     void keep(Key key) {
         Entry<T> entry = entries.get(key);
         if (entry != null) {
@@ -196,11 +210,11 @@ final class RemoteCache<T> {
         return entries.values().stream().filter(this::isPinned).mapToLong(this::chargedBytes).sum();
     }
 
-    /** Evicts entries that are not pinned, and returns whether another one may be read. */
+    /** Evicts unpinned entries as needed, and returns whether an entry of the given size may be loaded. */
     private boolean makeRoom(long sizeBytes) {
         evictDownTo(maxBytes - sizeBytes);
         long excessBytes = usedBytes + sizeBytes - maxBytes;
-        // The store has another copy while it reads.
+        // The object store client holds a second copy of the data during the read.
         return excessBytes <= 0 || entries.size() < MIN_ENTRIES
                 && loan.tryRaiseTo(excessBytes + sizeBytes, HeapLoan.Purpose.STORED_BATCH);
     }

@@ -17,10 +17,10 @@ import dev.seedlog.tier.bucket.SegmentIndex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds batches in a partition's uploaded segments, by offset or by timestamp, through the shard's cache. */
+/** Looks up record batches in a partition's remote segments by offset or timestamp, using the shard's caches. */
 final class RemoteReader {
     private static final int CHUNKS_AHEAD = 4;
-    /** A reader that has not passed this part of a chunk may only be looking at it. */
+    /** Read-ahead starts only after the first quarter of a chunk, because a reader may just be sampling records. */
     private static final int READ_AHEAD_DIVISOR = 4;
 
     private final PartitionTier tier;
@@ -35,14 +35,14 @@ final class RemoteReader {
         this.id = tier.context.random.nextLong();
     }
 
-    /** See {@link RemoteLog#read}. The result has batches of one chunk. */
+    /** See {@link RemoteLog#read}. All returned batches come from a single chunk. */
     RemoteLog.Read read(RemoteSegments uploaded, long offset, int maxBytes, boolean minOneBatch, long upperBound,
             boolean committedOnly) {
         int segmentNumber = uploaded.indexOf(offset);
         RemoteSegment segment = segmentNumber < uploaded.all().size() ? uploaded.all().get(segmentNumber) : null;
         SegmentIndex index = segment == null || segment.baseOffset() > offset ? null : indexes.get(indexOf(segment));
         if (segment == null || index == null) {
-            // In a gap, the reader waits for the objects to return.
+            // If the offset is in a gap, the fetch waits for the missing objects to be restored.
             return result(LogRead.COLD, List.of());
         }
         int number = index.chunkOf(offset);
@@ -92,7 +92,7 @@ final class RemoteReader {
         return new RemoteLog.Read(batches, aborted, tier.context.settings.fetchMaxWaitMs());
     }
 
-    /** Moves the cursor to the batch with an offset. Empty batches are skipped, except the last one. */
+    /** Moves the cursor to the batch that contains the offset. Skips empty batches, except for the last batch. */
     private static RecordBatch firstWithRecords(BatchCursor cursor, long offset, long bound) {
         cursor.next();
         while (cursor.batch().nextOffset() <= offset
@@ -102,14 +102,17 @@ final class RemoteReader {
         return cursor.batch();
     }
 
-    /** The records are copied if the cache may reuse their memory, or if they would keep the chunk's rest. */
+    /**
+     * Returns part of a chunk as a region. The records are copied if the cache may reuse the chunk's buffer, or if a
+     * reference to them would keep the rest of the chunk in memory.
+     */
     private FileRegion regionOf(BufferSlice chunk, int from, int to) {
         BufferSlice records = chunk.slice(from, to - from);
         boolean isShared = !tier.context.chunkBuffers.fits(chunk.lengthBytes()) && to - from == chunk.lengthBytes();
         return new MemoryRegion(isShared ? records : BufferSlice.of(records.toByteArray()));
     }
 
-    /** Requests the next chunks, as far as the local log does not have their records. */
+    /** Prefetches the next few chunks, stopping at the local log start offset. */
     private void readAhead(RemoteSegments uploaded, int firstSegment, int firstChunk) {
         int left = CHUNKS_AHEAD;
         int number = firstChunk;
@@ -171,7 +174,7 @@ final class RemoteReader {
     }
 
     private RemoteCache.Source<SegmentIndex> indexOf(RemoteSegment segment) {
-        // The decoded index refers to the object's bytes.
+        // Charge twice the size, because the decoded index retains the encoded bytes.
         return new RemoteCache.Source<>(new RemoteCache.Key(id, segment.name(), 0), segment.indexBytes(),
                 2L * segment.indexBytes(),
                 done -> tier.objects.readIndex(segment, counted(segment.indexBytes(), done)), tier::wake);

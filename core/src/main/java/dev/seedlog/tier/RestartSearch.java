@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the end of an uploaded segment at which a follower can begin its log, and reads the producers' state there. */
+/**
+ * Finds the offset at which a follower can restart its local log when the records it needs next exist only in remote
+ * storage. The follower also needs the producer state at that offset. The state comes either from the leader or from
+ * the producer snapshot stored for the end of a remote segment.
+ */
 final class RestartSearch {
     private final PartitionTier tier;
     private final TaskSteps steps;
@@ -21,12 +25,14 @@ final class RestartSearch {
     private final int leaderEpoch;
     private final @Nullable ProducerSnapshot ofLeader;
     private final Consumer<RemoteLog.@Nullable RestartPoint> done;
-    /** The offset at which the follower begins if no state is found. */
+    /** The offset at which the follower restarts if no producer state is found. */
     private long fallbackOffset;
-    /** The end of the uploads. During an outage, the leader's word counts that it has verified them. */
+    /**
+     * The remote end offset. During an object store outage, the follower trusts that the leader verified the uploads.
+     */
     private long uploadedEndOffset = Long.MAX_VALUE;
 
-    /** Prepares a search as {@link RemoteLog#findRestartPoint} describes it. */
+    /** Creates the search without starting it. See {@link RemoteLog#findRestartPoint} for the parameters. */
     RestartSearch(PartitionTier tier, long minOffset, int leaderEpoch, @Nullable ProducerSnapshot ofLeader,
             Consumer<RemoteLog.@Nullable RestartPoint> done) {
         this.tier = tier;
@@ -61,15 +67,15 @@ final class RestartSearch {
         boolean isVoid = manifest.isVoid(tier.turnOffEpoch());
         uploadedEndOffset = isVoid ? Long.MAX_VALUE : manifest.segments().endOffset();
         if (prefersLeader() || isVoid || manifest.leaderEpoch() != leaderEpoch) {
-            // Until the leader has claimed it, the manifest may describe another history than its log.
+            // Until the current leader has claimed the manifest, the manifest may diverge from the leader's log.
             endWithoutStore();
             return;
         }
         RemoteSegments uploaded = manifest.segments();
-        // A segment that was cut, or is of another topic, has no state for its end.
+        // A segment that was truncated or restored from another topic has no producer state for its end offset.
         Deque<RemoteSegment> candidates = new ArrayDeque<>(uploaded.between(minOffset - 1, Long.MAX_VALUE));
         candidates.removeIf(segment -> segment.isRestored() || segment.isCut());
-        // The store lacks the records after the manifest's end, so the follower must not skip them.
+        // Records beyond the manifest's end offset are not in remote storage, so the follower must not skip them.
         fallbackOffset = Math.min(minOffset, uploaded.endOffset());
         tryNext(candidates, uploaded.epochOf(minOffset - 1));
     }

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Selects, from the segments that were ever uploaded, a chain of one history that leads into a local log. */
+/**
+ * Reconstructs a partition's remote log from the segments found in the object store. Segments uploaded by different
+ * leaders may overlap or diverge, so this class uses leader epochs to select a sequence of segments that belong to a
+ * single history and lead up to the local log.
+ */
 public final class SegmentChain {
     private static final Comparator<Link> BY_UPLOAD =
             Comparator.comparing(Link::isIntact).thenComparingInt(link -> link.segment.name().leaderEpoch())
@@ -21,42 +25,43 @@ public final class SegmentChain {
     private final List<Link> candidates = new ArrayList<>();
 
     /**
-     * A segment that may be part of the log.
+     * A candidate segment for the chain.
      *
-     * @param deletedBelow the end of a deletion that was recorded with it
+     * @param deletedBelow the offset below which records were deleted, as recorded with this segment
      */
     private record Link(RemoteSegment segment, LeaderEpochs epochs, long deletedBelow, boolean isIntact) {
         int lastEpoch() {
             return epochs.epochOf(segment.endOffset() - 1);
         }
 
-        /** Whether it has the record before this offset, and that can precede one of this epoch. */
+        /** Returns whether the segment contains {@code offset - 1} with an epoch that can precede {@code epoch}. */
         boolean canPrecede(long offset, int epoch) {
             return segment.baseOffset() < offset && offset <= segment.endOffset()
                     && (epoch < 0 || epochs.epochOf(offset - 1) <= epoch);
         }
     }
 
-    /** A chain without candidates. */
+    /** Creates a chain with no candidate segments. */
     public SegmentChain() {
     }
 
-    /** Adds the segments of a manifest or of an index. */
+    /** Adds the segments described by a manifest or a segment index as candidates. */
     public void add(RemoteSegments found) {
         add(found, found.startOffset(), segment -> true);
     }
 
-    /** Adds segments whose start need not be that of a deletion, and whose objects may be missing. */
+    /** Adds candidates whose start offset may not be the result of a deletion, and whose objects may be missing. */
     void add(RemoteSegments found, long deletedBelow, Predicate<RemoteSegment> isIntact) {
         LeaderEpochs epochs = LeaderEpochs.of(found.epochs());
         found.all().forEach(segment -> candidates.add(new Link(segment, epochs, deletedBelow, isIntact.test(segment))));
     }
 
     /**
-     * The chain that reaches furthest into the log. Other replicas may have deleted their copies up to its end. It
-     * starts at the last known deletion, and has a gap wherever no segment was found.
+     * Builds the chain that extends furthest into the local log, because other replicas may already have deleted their
+     * local copies up to that point. The chain starts at the last known deletion offset, and has a gap wherever no
+     * segment was found.
      *
-     * @param minStartOffset the end of a recorded deletion
+     * @param minStartOffset an offset below which records are known to be deleted
      */
     RemoteSegments build(PartitionLog log, long minStartOffset) {
         long localStart = log.logStartOffset();
@@ -77,7 +82,7 @@ public final class SegmentChain {
         return endingAt(localStart, log.leaderEpochs().epochOf(localStart), minStartOffset, localStart);
     }
 
-    /** The contiguous chain that ends with the latest history, for a partition whose replicas are lost. */
+    /** Returns the contiguous chain that ends in the highest leader epoch, for use when the local logs are lost. */
     public RemoteSegments latest() {
         return candidates.stream()
                 .max(Comparator.comparingInt(Link::lastEpoch).thenComparingLong(link -> link.segment.endOffset()))
@@ -85,7 +90,10 @@ public final class SegmentChain {
                 .orElse(RemoteSegments.emptyAt(0));
     }
 
-    /** Goes back from an offset, because only the epochs after a segment tell whether it is of this history. */
+    /**
+     * Builds a chain backward from {@code endOffset}, because only the leader epochs that follow a segment show whether
+     * the segment belongs to this history.
+     */
     private RemoteSegments endingAt(long endOffset, int maxEpoch, long minStartOffset, long maxStartOffset) {
         Deque<Link> links = new ArrayDeque<>();
         long startOffset = minStartOffset;
@@ -110,13 +118,16 @@ public final class SegmentChain {
                 .startingAt(startOffset);
     }
 
-    /** The last end of a segment before an offset; 0 if there is none. */
+    /** Returns the highest segment end offset below {@code offset}, or 0 if there is none. */
     private long endBefore(long offset) {
         return candidates.stream().mapToLong(link -> link.segment.endOffset()).filter(end -> end < offset).max()
                 .orElse(0);
     }
 
-    /** The latest history that can precede an offset; of its segments, the latest intact upload. */
+    /**
+     * Returns the best segment to precede {@code offset}, or null. Prefers the highest record epoch, then an intact
+     * segment, then the most recent upload.
+     */
     private @Nullable Link before(long offset, int maxEpoch) {
         return candidates.stream().filter(link -> link.canPrecede(offset, maxEpoch))
                 .max(Comparator.comparingInt((Link link) -> link.epochs.epochOf(offset - 1)).thenComparing(BY_UPLOAD))

@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a partition's segments by listing its objects, and reading the indexes of those that its manifest lacks. A
- * leader does so if the manifest is missing, damaged or out of date. For a new partition that is one request.
+ * Discovers a partition's remote segments when the manifest is missing, corrupt or out of date. The leader lists the
+ * partition's objects and reads the index of each segment that the manifest does not describe. For a new partition, the
+ * search takes a single request.
  */
 final class SegmentSearch {
     private final PartitionTier tier;
@@ -36,10 +37,10 @@ final class SegmentSearch {
     private boolean isRestored;
 
     /**
-     * The result of a search. It ignores all that was uploaded before tiering was turned off.
+     * The result of a search. Segments uploaded before tiered storage was last disabled are ignored.
      *
-     * @param maxLeaderEpoch the latest epoch in which something was uploaded; -1 if the partition has no segments
-     * @param isRestored whether the first manifest of a restored partition was found
+     * @param maxLeaderEpoch the highest leader epoch in which a segment was uploaded, or -1 if there are no segments
+     * @param isRestored whether the initial manifest of a restored partition was found
      */
     record Result(SegmentChain chain, List<ListedObject> listing, int maxLeaderEpoch, boolean isRestored) {
         boolean isEmpty() {
@@ -48,10 +49,11 @@ final class SegmentSearch {
     }
 
     /**
-     * Prepares a search. It repeats failed requests until it is done, or its steps are stopped.
+     * Creates the search without starting it. Failed requests are retried until the search completes or {@code steps}
+     * is stopped.
      *
-     * @param stored the manifest, as far as it can be believed
-     * @param described the indexes that earlier searches have read; this one adds its own
+     * @param stored the part of the stored manifest that can be trusted, or null
+     * @param described a cache of the segment indexes read by earlier searches, which this search adds to
      */
     SegmentSearch(PartitionTier tier, TaskSteps steps, @Nullable PartitionManifest stored,
             Map<SegmentName, RemoteSegments> described, Consumer<Result> done) {
@@ -124,7 +126,10 @@ final class SegmentSearch {
         }));
     }
 
-    /** Earlier releases wrote any start into an index, also one that no deletion had caused. */
+    /**
+     * Adds a segment described by its index. Earlier releases wrote the log start offset into the index even if that
+     * offset was not the result of a deletion.
+     */
     private void add(RemoteSegments ofIndex) {
         boolean isDeletion = stored == null || ofIndex.startOffset() != stored.setAsideBelow();
         chain.add(ofIndex, isDeletion ? ofIndex.startOffset() : 0, segment -> true);

@@ -21,11 +21,13 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Uploads the records of a range of offsets, and then their index. It verifies each batch in the buffer that it sends,
- * so that no damage of the disk reaches the store. It reads a slice in each turn, and has one part in memory.
+ * Uploads an offset range of the local log as one remote segment: first the record batches, then the segment index.
+ * Each batch is verified after it has been copied into the upload buffer, so that disk corruption never reaches the
+ * object store. The upload reads a small slice of the log per event loop iteration, and holds one multipart upload part
+ * in memory at a time.
  */
 final class SegmentUpload {
-    /** The longest wait for the disk, in case that a prefetch does not wake this upload. */
+    /** How long to wait before retrying a disk read, in case the prefetch does not wake this upload. */
     private static final long DISK_WAIT_NANOS = Nanos.ofMillis(100);
 
     private final PartitionTier tier;
@@ -36,7 +38,7 @@ final class SegmentUpload {
     private final ChunkTable chunks;
     private final int partBytes;
     private final int sliceBytes;
-    /** The memory for a batch that is larger than a part. */
+    /** The heap reservation for a batch that is larger than an upload part. */
     private final HeapLoan loan;
     private UnsafeBuffer part;
     private int filledBytes;
@@ -45,10 +47,10 @@ final class SegmentUpload {
     private boolean isComplete;
 
     /**
-     * Prepares an upload.
+     * Creates the upload without starting it.
      *
-     * @param expectedBytes an estimate of its size
-     * @param done gets the segment with its epochs
+     * @param expectedBytes the estimated segment size
+     * @param done receives the uploaded segment and its leader epochs
      */
     SegmentUpload(PartitionTier tier, SegmentName name, long expectedBytes, StoreDone<RemoteSegments> done) {
         TierSettings settings = tier.context.settings;
@@ -79,7 +81,7 @@ final class SegmentUpload {
         }
     }
 
-    /** Ends the upload without a result. */
+    /** Cancels the upload without invoking the callback. */
     void stop() {
         steps.stop();
         releasePart();
@@ -157,7 +159,7 @@ final class SegmentUpload {
         tier.context.copyQuota.take(filledBytes - before);
     }
 
-    /** All parts but the last have the same size, which some stores require. */
+    /** Sends one part. All parts except the last have the same size, which some object stores require. */
     private void sendPart() {
         tier.context.env.probes().hit("tier.upload.part");
         object.append(new BufferSlice(part, 0, partBytes), steps.then(sent -> {
@@ -174,7 +176,8 @@ final class SegmentUpload {
     private void complete() {
         ProducerSnapshot producers = tier.local.producersAt(name.endOffset());
         if (producers == null && tier.local.isSnapshotPending(name.endOffset())) {
-            // A snapshot that recovery has rebuilt is written by the next flush, and an idle log has none.
+            // A producer snapshot rebuilt by log recovery is written by the next flush, but an idle log never flushes
+            // on its own.
             tier.log.requestFlush();
             awaitDisk();
             return;

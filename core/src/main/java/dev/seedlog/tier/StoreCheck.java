@@ -22,29 +22,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether this shard may write to the store. Until then, nothing is written or deleted there, and no local
- * segment is deleted because of it. Reads need no check.
+ * Decides whether it is safe for this shard to write to the configured object store. A wrong URL, an object store
+ * restored from a backup, or a cloned cluster could otherwise cause data loss.
  *
+ * <p>Until the check passes, no partition data is written to or deleted from the object store, and no local segment is
+ * deleted in reliance on a remote copy. Reads do not require the check. The check has four steps:
  * <ol>
- * <li>The stamps match the {@link StoreIdentity}. This listing is repeated each minute, and {@linkplain #confirm on
- * request}.
- * <li>No other cluster has claimed the location. This and the next steps are repeated at each sweep interval.
- * <li>A store without stamps has this broker's uploads ({@link ManifestSurvey}).
- * <li>Conditional puts work ({@link ConditionProbe}).
+ * <li>The fencing tokens ({@link StoreStamp}) in the object store must match the {@link StoreIdentity} in the cluster
+ *     metadata. The tokens are listed every minute and {@linkplain #confirm on request}.
+ * <li>No other cluster may have claimed the location. This step and the following steps are repeated every sweep
+ *     interval.
+ * <li>An object store without fencing tokens must contain the remote records that this broker depends on
+ *     ({@link ManifestSurvey}).
+ * <li>The object store must enforce conditional writes ({@link ConditionProbe}).
  * </ol>
  *
- * <p>An outage does not undo a check that has passed.
+ * <p>An object store outage does not revoke a check that has already passed.
  */
 final class StoreCheck {
     private static final Logger LOG = LoggerFactory.getLogger(StoreCheck.class);
     private static final int MAX_ID_BYTES = 256;
     private static final String ADOPT = "seedlog tier adopt";
 
-    /** The use that this shard may make of the store. */
+    /** How far this shard can trust the object store. */
     private enum Access {
-        /** The store may lack uploads of this cluster. */
+        /** The object store may be missing data that this cluster uploaded. */
         DOUBTFUL,
-        /** The store has all uploads of this cluster, but must not be written. */
+        /** The object store has all data that this cluster uploaded, but must not be written to. */
         READ,
         /** All steps have passed. */
         WRITE
@@ -52,17 +56,27 @@ final class StoreCheck {
 
     private final TierContext context;
     private final TaskSteps steps;
-    /** The callers of {@link #confirm} that wait for the next listing, and those that the running check answers. */
+    /** The {@link #confirm} callbacks that are waiting for the next check to start. */
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
+
+    /** The {@link #confirm} callbacks that will receive the result of the running check. */
     private final List<Consumer<Boolean>> served = new ArrayList<>();
+
     private String clusterId = "";
-    /** The owner in the last read. */
+    /** The owning cluster's id as last read. A foreign id is believed only after it was read twice in a row. */
     private String lastOwner = "";
     private Access access = Access.DOUBTFUL;
     private boolean isRunning;
+
+    /** The time at which steps 2 to 4 are next due. */
     private long nextProbeNanos;
+
+    /** The result of the last fencing token comparison. */
     private StoreIdentity.Match lastMatch = StoreIdentity.Match.CURRENT;
+
+    /** Set while the object store has a newer fencing token than this shard's metadata. */
     private @Nullable UnknownStamp unknownStamp;
+
     private int generation;
     private List<StoreStamp> stamps = List.of();
     private String problem = "";
@@ -82,35 +96,41 @@ final class StoreCheck {
         return access == Access.WRITE;
     }
 
-    /** Whether the store has all that this cluster has uploaded, even if it must not be written. */
+    /** Returns whether the object store has all data that this cluster uploaded, even if writes are not allowed. */
     boolean hasAllUploads() {
         return access != Access.DOUBTFUL;
     }
 
-    /** The reason why the check keeps failing; otherwise empty. */
+    /** Returns the reason if the check is failing repeatedly, or an empty string otherwise. */
     String problem() {
         return problem;
     }
 
-    /** The value with which an operator can accept the store as it is now; empty if that is no remedy. */
+    /**
+     * Returns the {@code seedlog.remote.storage.adopt} value with which an operator can accept the object store in its
+     * current state, or an empty string if that would not solve the problem.
+     */
     String adoptionCode() {
         return adoptionCode;
     }
 
     /**
-     * Rises when the right store replaces a wrong one. A search that has begun in an earlier generation may have missed
-     * objects, although the check after it passes.
+     * Returns a counter that increases when the correct object store replaces a wrong or outdated store. A search that
+     * started in an earlier generation may have missed objects, even if the check passes afterward.
      */
     int generation() {
         return generation;
     }
 
-    /** The stamps in the last listing, the oldest first. */
+    /** Returns the fencing tokens found by the last listing, oldest first. */
     List<StoreStamp> stamps() {
         return stamps;
     }
 
-    /** Runs a step of a task with the result of a check that begins after this call. Callers share one check. */
+    /**
+     * Passes the result of a check that starts after this call to {@code onResult}, which runs as a step of
+     * {@code task}. Concurrent callers share a single check.
+     */
     void confirm(TaskSteps task, Consumer<Boolean> onResult) {
         waiting.add(isPassed -> task.run(() -> onResult.accept(isPassed)));
         if (!steps.isFailing()) {
@@ -175,7 +195,8 @@ final class StoreCheck {
         } else if (isPassed()) {
             respond(true);
         }
-        // The owner is read first: a store that ignores conditions would let this cluster replace it.
+        // Read the owner before claiming: an object store that ignores write conditions would let this cluster
+        // overwrite another cluster's claim.
         context.store.get(BucketLayout.CLUSTER, 0, MAX_ID_BYTES, steps.then(owner -> onOwner(owner, match), error -> {
             if (error.kind() == StoreError.Kind.NOT_FOUND) {
                 requireMatch(match, () -> probe(this::claim));
@@ -196,7 +217,7 @@ final class StoreCheck {
                     + ", and this is " + clusterId + "; give seedlog.remote.storage.url a prefix of its own, and use"
                     + " seedlog tier restore for the topics of the other cluster");
         } else {
-            // The response may have been damaged on its way.
+            // The response may have been corrupted in transit.
             steps.retry(this::listStamps);
         }
     }
@@ -234,7 +255,10 @@ final class StoreCheck {
         }, this::fail)).expectOwnUploads();
     }
 
-    /** The code names the present state of both sides, so a setting that is left behind adopts nothing later. */
+    /**
+     * Fails the check and computes an adoption code. The code depends on the current state of both the metadata and the
+     * object store, so a leftover setting cannot accidentally adopt an object store later.
+     */
     private void mismatch(String reason) {
         CRC32C code = new CRC32C();
         code.update((context.storeIdentity().written() + " " + context.store.url() + " " + stamps).getBytes(UTF_8));
@@ -252,7 +276,7 @@ final class StoreCheck {
         context.store.put(BucketLayout.CLUSTER, BufferSlice.of((clusterId + "\n").getBytes(UTF_8)),
                 PutCondition.IF_ABSENT, steps.then(version -> onProbed(), error -> {
                     if (error.kind() == StoreError.Kind.CONDITION_FAILED) {
-                        // Another shard or node was first.
+                        // Another shard or node claimed the location first.
                         steps.retry(this::listStamps);
                     } else {
                         fail(error);
@@ -285,7 +309,10 @@ final class StoreCheck {
         fail(new StoreError(StoreError.Kind.REJECTED, context.store.url(), reason));
     }
 
-    /** A single failure is not reported. A stamp whose record may be on its way is not logged. */
+    /**
+     * Schedules a retry. Only repeated failures are reported, and an unknown fencing token is not logged while its
+     * metadata record may still be in transit.
+     */
     private void fail(StoreError error) {
         problem = steps.isFailing() ? error.reason() : "";
         isRunning = false;

@@ -12,11 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews the {@link StoreIdentity}. The first broker does so at its start and each minute, and any other one if it has
- * seen no new stamp for two minutes. Only a store that passes its check is stamped, or one that an operator has named
- * in {@code seedlog.remote.storage.adopt}.
+ * Periodically writes a new fencing token to both the object store and the cluster metadata, so that brokers can detect
+ * when either is an outdated copy (see {@link StoreIdentity}).
  *
- * <p>A proposal gets no response: the metadata shows whether it has won. An attempt that stalls is dropped by the next.
+ * <p>The active broker with the lowest id writes a token at startup and then every minute. Any other broker takes over
+ * if it has seen no new token for two minutes. A token is written only if the object store passes its
+ * {@link StoreCheck}, or if an operator has accepted the object store through {@code seedlog.remote.storage.adopt}.
+ *
+ * <p>The broker proposes each token to the controller and receives no direct response; it learns from the metadata
+ * whether the proposal was accepted. A stalled attempt is superseded by the next attempt.
  */
 final class StoreStamper {
     private static final Logger LOG = LoggerFactory.getLogger(StoreStamper.class);
@@ -26,7 +30,7 @@ final class StoreStamper {
     private final TaskSteps steps;
     private @Nullable Attempt attempt;
 
-    /** The stamp that this broker has proposed to reserve. */
+    /** The fencing token that this broker has asked the controller to reserve. */
     private record Attempt(StoreStamp stamp, boolean isAdoption) {
     }
 
@@ -56,7 +60,7 @@ final class StoreStamper {
         steps.runIn(context.settings.stampIntervalNanos() * (context.isFirstBroker() ? 1 : 2), this::begin);
     }
 
-    /** Makes an attempt now. */
+    /** Immediately starts an attempt to write a new fencing token. */
     void begin() {
         steps.cancelScheduled();
         StoreIdentity before = context.storeIdentity();
@@ -81,7 +85,7 @@ final class StoreStamper {
         if (before.equals(context.storeIdentity())) {
             long lastEpoch = context.check.stamps().stream().mapToLong(StoreStamp::epoch)
                     .reduce(before.reserved().epoch(), Math::max);
-            // An earlier proposal for this epoch may still win.
+            // Reuse the token, because an earlier proposal for this epoch may still be accepted.
             boolean isRepeated = attempt != null && attempt.stamp.epoch() == lastEpoch + 1;
             attempt = new Attempt(isRepeated ? requireNonNull(attempt).stamp
                     : new StoreStamp(lastEpoch + 1, context.random.nextLong()), isAdoption);
@@ -107,7 +111,7 @@ final class StoreStamper {
             propose.accept(reserved.confirm(context.store.url()));
             return;
         }
-        // A mount may have vanished before the put.
+        // Check again: a mounted file system may have disappeared before the token was written.
         context.check.confirm(steps, isPassed -> {
             if (isPassed && context.check.stamps().contains(own.stamp)) {
                 context.env.probes().hit("tier.store.stamped");

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The manifest of a partition as a read has found it.
+ * The result of reading a partition's manifest from the object store.
  *
- * @param decoded null if it is missing or damaged
- * @param unchanged the condition with which a put replaces exactly this version
+ * @param decoded the manifest, or null if it is missing or corrupt
+ * @param unchanged the write condition that succeeds only if the object has not changed since this read
  */
 record StoredManifest(@Nullable PartitionManifest decoded, PutCondition unchanged) {
-    /** Reads until the store responds, and until it is certain that damage has not happened on the way. */
+    /** Reads the manifest, retrying until the object store responds and corruption in transit is ruled out. */
     static void read(PartitionObjects objects, TaskSteps steps, Consumer<StoredManifest> done) {
         read(objects, steps, new DamagedReads(), done);
     }
@@ -50,17 +50,20 @@ record StoredManifest(@Nullable PartitionManifest decoded, PutCondition unchange
         return unchanged.equals(PutCondition.IF_ABSENT);
     }
 
-    /** The manifest; null if it is missing, damaged, or {@linkplain PartitionManifest#isVoid void}. */
+    /** Returns the manifest, or null if it is missing, corrupt or {@linkplain PartitionManifest#isVoid obsolete}. */
     @Nullable PartitionManifest valid(int turnOffEpoch) {
         return decoded == null || decoded.isVoid(turnOffEpoch) ? null : decoded;
     }
 
-    /** The epoch of its writer; -1 if it is unknown. */
+    /** Returns the epoch of the leader that wrote the manifest, or -1 if unknown. */
     int leaderEpoch() {
         return decoded == null ? -1 : decoded.leaderEpoch();
     }
 
-    /** Its sequence. A lost one must not repeat, or a late put could meet its version again. */
+    /**
+     * Returns the manifest's sequence number, or a random number if the manifest is lost. Reusing a sequence number
+     * could recreate an earlier object version, which would let a delayed conditional write succeed.
+     */
     long sequence(RandomSource random) {
         return decoded != null ? decoded.sequence() : random.nextLong() >>> Short.SIZE;
     }

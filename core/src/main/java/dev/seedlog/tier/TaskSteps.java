@@ -7,7 +7,10 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the steps of a background task in later turns, with a backoff after failures, and none after its end. */
+/**
+ * Schedules the steps of an asynchronous background task on the shard's event loop. Failed steps are retried with
+ * exponential backoff. Once the task is stopped, its pending timers and callbacks are ignored.
+ */
 final class TaskSteps {
     private final TierContext context;
     private final String name;
@@ -24,17 +27,17 @@ final class TaskSteps {
         this.name = name;
     }
 
-    /** The steps after a request. */
+    /** Creates a callback for an object store request. The callback does nothing if the task has been stopped. */
     <T extends @Nullable Object> StoreDone<T> then(Consumer<T> onSuccess, Consumer<StoreError> onFailure) {
         return StoreDone.of(result -> run(() -> onSuccess.accept(result)), error -> run(() -> onFailure.accept(error)));
     }
 
-    /** The step after a request that succeeds. After a failure, the task continues with {@code again}. */
+    /** Like {@link #then}, but logs a failure and runs {@code again} after a backoff. */
     <T extends @Nullable Object> StoreDone<T> thenOrRetry(Consumer<T> onSuccess, Runnable again) {
         return then(onSuccess, error -> retry(error, again));
     }
 
-    /** Runs a step after a delay, instead of one that was scheduled before. */
+    /** Schedules a step to run after a delay, replacing any previously scheduled step. */
     void runIn(long delayNanos, Runnable step) {
         if (timer == null) {
             timer = context.env.timers().create(name, () -> run(next));
@@ -49,7 +52,7 @@ final class TaskSteps {
         retry(again);
     }
 
-    /** The same for an error that is normal for a moment, so that it is only logged if it lasts. */
+    /** Retries after an error that is normally transient. The error is logged only if the task keeps failing. */
     void retryQuietly(StoreError error, Runnable again) {
         if (isFailing()) {
             logFailure(error);
@@ -57,7 +60,7 @@ final class TaskSteps {
         retry(again);
     }
 
-    /** Runs a step after the backoff. Its last quarter is random, so that partitions do not retry together. */
+    /** Runs a step after the backoff. Up to 25% is subtracted as jitter, so that partitions do not retry together. */
     void retry(Runnable again) {
         long backoffNanos = context.settings.backoffNanosAfter(++failures);
         runIn(backoffNanos - Math.floorMod(context.random.nextLong(), backoffNanos / 4 + 1), again);
@@ -67,7 +70,7 @@ final class TaskSteps {
         context.logFailure(name, error);
     }
 
-    /** Ends the series of failures. */
+    /** Resets the failure count and the backoff. */
     void succeeded() {
         failures = 0;
     }
@@ -95,7 +98,7 @@ final class TaskSteps {
                 step.run();
             }
         } catch (LogDirectoryOffline e) {
-            // The directory's listener ends the roles of its replicas.
+            // The log directory's failure listener stops the affected replicas.
         }
     }
 }

@@ -35,7 +35,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The objects that all tiered partitions of a shard share. */
+/** Holds the object store client, caches, quotas, settings and metrics shared by all tiered partitions of a shard. */
 final class TierContext {
     private static final Logger LOG = LoggerFactory.getLogger(TierContext.class);
     private static final int CACHE_TO_INDEX_BYTES = 4;
@@ -48,7 +48,9 @@ final class TierContext {
     final RandomSource random;
     final ObjectStore store;
     final StoreCheck check;
-    /** Indexes have a cache of their own, so that they and the chunks that they lead to do not wait for each other. */
+    /**
+     * Segment indexes are cached separately from chunks, so that index reads and chunk reads do not block each other.
+     */
     final RemoteCache<SegmentIndex> indexes;
     final RemoteCache<BufferSlice> chunks;
     final ChunkBuffers chunkBuffers;
@@ -63,9 +65,9 @@ final class TierContext {
     private final RepeatedEvents damage = new RepeatedEvents(LOG::error);
 
     /**
-     * Sends nothing yet.
+     * Creates the context without sending any request.
      *
-     * @param cacheBytes this shard's part of {@code seedlog.remote.cache.bytes}
+     * @param cacheBytes this shard's portion of {@code seedlog.remote.cache.bytes}
      */
     TierContext(ShardEnv env, NodeConfig node, MetadataView metadata, long cacheBytes) {
         Config config = node.config();
@@ -107,7 +109,7 @@ final class TierContext {
         return metadata.image().storage().turnOffEpoch(log.topicId(), log.partition().partition());
     }
 
-    /** Whether no active broker has a lower id. This one then does the work that is needed once in the cluster. */
+    /** Returns whether no active broker has a lower id. If so, this broker runs the cluster-wide tasks. */
     boolean isFirstBroker() {
         ClusterImage cluster = metadata.image().cluster();
         return cluster.brokers().headMap(brokerId).keySet().stream().noneMatch(cluster::isActive);
@@ -120,12 +122,12 @@ final class TierContext {
         SortedMap<String, String> configs = new TreeMap<>(image.configs().of(ConfigResource.topic(name)));
         configs.put(TopicConfigKeys.RETENTION_MS.name(), String.valueOf(log.config().retentionMs()));
         configs.put(TopicConfigKeys.RETENTION_BYTES.name(), String.valueOf(log.config().retentionBytes()));
-        // It has an offset for each partition, and says nothing that a later restore needs.
+        // This setting holds an offset for every partition, and a later restore does not need it.
         configs.remove(TopicConfigKeys.SEEDLOG_REMOTE_RESTORED_OFFSETS.name());
         return new TopicDescription(name, log.topicId(), topic == null ? 0 : topic.partitionCount(), configs);
     }
 
-    /** Deletes an object of a segment. */
+    /** Deletes one of a remote segment's objects. */
     void deleteObject(TopicPartition partition, String key, DeletionReason reason, StoreDone<Boolean> done) {
         Invariant.check(check.isPassed(), "tier-store-checked", partition,
                 "an object is deleted in a store that has failed its check");
@@ -145,7 +147,8 @@ final class TierContext {
     }
 
     /**
-     * Logs a failed request. An outage takes one line a minute, and each missing or damaged object one of its own.
+     * Logs a failed request with rate limiting. An outage produces one line per minute, while each missing or corrupt
+     * object is logged separately.
      *
      * @param action the failed action, such as {@code upload a segment}
      */

@@ -3,7 +3,10 @@ package dev.seedlog.tier;
 import dev.seedlog.tier.bucket.PartitionManifest;
 import dev.seedlog.tier.bucket.RemoteSegments;
 
-/** The duties of a partition's leader in one epoch: the manifest, uploads, retention of both tiers, and the sweep. */
+/**
+ * Coordinates a partition leader's tiered storage tasks: maintaining the manifest, uploading segments, enforcing
+ * retention across both tiers, and deleting unneeded objects. An instance lasts for one leader epoch.
+ */
 final class TierLeader {
     final int leaderEpoch;
     final ManifestOwner manifest;
@@ -24,7 +27,7 @@ final class TierLeader {
 
     void start() {
         nextSweepNanos = tier.context.nowNanos() + tier.context.settings.sweepIntervalNanos();
-        // The first sweep lets the uploads begin.
+        // The uploader stays paused until the first sweep has aborted incomplete uploads.
         requestFullSweep();
         manifest.start();
     }
@@ -33,7 +36,7 @@ final class TierLeader {
         sweep.request(Long.MAX_VALUE);
     }
 
-    /** Called at each {@code remote.log.manager.task.interval.ms}. */
+    /** Runs the periodic work. Called every {@code remote.log.manager.task.interval.ms}. */
     void tick() {
         PartitionManifest settled = manifest.settled();
         if (settled == null) {

@@ -1,20 +1,20 @@
 package dev.seedlog.tier;
 
-/** The meters of tiered storage for each topic and for all, with Kafka's names. */
+/** The tiered storage rate metrics, which are reported per topic and in total under the same names as in Kafka. */
 enum TierMeter {
     /** The size of uploaded segments. */
     COPY_BYTES("RemoteCopyBytesPerSec", "bytes"),
-    /** Uploads of segments that have begun. */
+    /** Segment uploads started. */
     COPY_REQUESTS("RemoteCopyRequestsPerSec", "requests"),
     COPY_ERRORS("RemoteCopyErrorsPerSec", "requests"),
-    /** Bytes that were read from the store, not from the cache. */
+    /** Bytes read from the object store, excluding cache hits. */
     FETCH_BYTES("RemoteFetchBytesPerSec", "bytes"),
     FETCH_REQUESTS("RemoteFetchRequestsPerSec", "requests"),
     FETCH_ERRORS("RemoteFetchErrorsPerSec", "requests"),
-    /** Deletions of objects, up to three for each segment. */
+    /** Object delete requests, up to three per segment. */
     DELETE_REQUESTS("RemoteDeleteRequestsPerSec", "requests"),
     DELETE_ERRORS("RemoteDeleteErrorsPerSec", "requests"),
-    /** Searches of followers for the offset at which they begin their log. */
+    /** Follower searches for an offset at which to restart the local log. */
     RESTART_REQUESTS("BuildRemoteLogAuxStateRequestsPerSec", "requests"),
     RESTART_ERRORS("BuildRemoteLogAuxStateErrorsPerSec", "requests");
 

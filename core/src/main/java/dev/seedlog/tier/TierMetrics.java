@@ -52,7 +52,10 @@ final class TierMetrics {
         }
     }
 
-    /** The gauges come from the logs at this moment, so the lag also grows while the store is down (KAFKA-19530). */
+    /**
+     * Reports the metrics. The gauges are computed from the current log state, so the reported lag keeps growing during
+     * an object store outage (KAFKA-19530).
+     */
     void report(MetricReport report, Collection<PartitionTier> tiers) {
         ofAll.forEach((kind, meter) -> report.add(name(kind.metricName), meter));
         byTopic.forEach((topic, meters) -> meters
@@ -89,7 +92,7 @@ final class TierMetrics {
             sizeBytes += uploaded.sizeBytes();
             segments += uploaded.all().size();
             if (tier.log.config().tiering().copies()) {
-                // From the base of a segment, this reads no file.
+                // Starting at a segment's base offset avoids a file read.
                 for (LocalTier.Part part : tier.local.closedSegments(tier.local.segmentBaseOf(uploaded.endOffset()),
                         Long.MAX_VALUE)) {
                     copyLagBytes += part.sizeBytes();

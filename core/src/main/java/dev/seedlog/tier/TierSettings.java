@@ -36,17 +36,22 @@ record TierSettings(long intervalNanos, long sweepIntervalNanos, long backoffNan
                 requireNonNull(config.getString(BrokerConfigKeys.SEEDLOG_REMOTE_STORAGE_ADOPT)));
     }
 
-    /** The time between two stamps. A copy of the store or of the cluster that is younger may pass for the original. */
+    /**
+     * Returns the interval between fencing token writes. A copy of the object store or cluster that was taken within
+     * this interval may be mistaken for the original.
+     */
     long stampIntervalNanos() {
         return Math.min(sweepIntervalNanos, MAX_STAMP_INTERVAL_NANOS);
     }
 
-    /** The size of each part of an upload but the last. */
+    /** Returns the size of every multipart upload part except the last. */
     int partBytes(ObjectStore store) {
         return Math.max(store.minPartBytes(), CHUNKS_IN_PART * chunkBytes);
     }
 
-    /** The wait after so many failures in a row. It doubles with each one. */
+    /**
+     * Returns the backoff after the given number of consecutive failures. It doubles per failure, up to the maximum.
+     */
     long backoffNanosAfter(int failures) {
         return (long) Math.min(maxBackoffNanos, Math.scalb((double) backoffNanos, failures - 1));
     }

@@ -31,29 +31,48 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The tiered storage of a shard (Kafka's RemoteLogManager). It follows the settings and roles of the shard's logs. */
+/**
+ * The entry point to tiered storage on one shard, corresponding to Kafka's {@code RemoteLogManager}. It starts and
+ * stops background tasks as topic configurations and partition leadership change.
+ *
+ * <p>Each log with tiered storage enabled has a {@link PartitionTier}. When tiered storage is disabled for a topic, the
+ * partition leader runs a {@link TurnOffSweep} instead to delete the remote segments. A log never has both.
+ *
+ * <p>Every shard validates the object store with its own {@link StoreCheck}. Shard 0 also hosts the tasks that do not
+ * belong to a partition: {@link StoreStamper} and {@link DeletedTopics}. All methods run on the shard's event loop.
+ */
 public final class TieredStorage {
     /**
-     * The limit for a shard, unless {@code seedlog.remote.cache.bytes} is set. It keeps that memory once it is used.
+     * The maximum cache size per shard, unless {@code seedlog.remote.cache.bytes} is set. The cache holds on to the
+     * memory it has used until it becomes idle.
      */
     private static final long MAX_DEFAULT_CACHE_BYTES = 256 * 1024 * 1024;
 
     private final TierContext context;
     private final boolean hasStore;
     private final Consumer<PartitionLog> onChanged;
+
+    /** The logs that have tiered storage enabled. */
     private final Map<PartitionLog, PartitionTier> tiers = new LinkedHashMap<>();
+
+    /** The logs that this broker leads and for which tiered storage has been disabled. */
     private final Map<PartitionLog, TurnOffSweep> turnedOff = new LinkedHashMap<>();
+
     private final StoreStamper stamper;
     private final DeletedTopics deletedTopics;
     private final TaskSteps quotaUpdates;
+
+    /** The broker configuration, including dynamic updates. */
     private Config config;
+
     private boolean isStopped;
 
     /**
-     * Sends nothing before {@link #start}.
+     * Creates the component. No request is sent until {@link #start} is called.
      *
-     * @param onChanged called when the start of a log has moved, or requests that wait for it may be able to continue
-     * @param propose sends the next identity of the store to the controller
+     * @param onChanged called when a log's start offset has changed, or requests waiting on the log may be able to
+     *     continue
+     * @param propose sends a proposed update of the object store identity to the controller
      */
     public TieredStorage(ShardEnv env, NodeConfig node, MetadataView metadata, Consumer<PartitionLog> onChanged,
             Consumer<StoreIdentity> propose) {
@@ -71,7 +90,7 @@ public final class TieredStorage {
         this.quotaUpdates = new TaskSteps(context, "divide the remote quotas");
     }
 
-    /** Checks the store, if the node has one. */
+    /** Starts the object store check and the background tasks, if the node has an object store configured. */
     public void start(String clusterId) {
         if (hasStore) {
             context.check.start(clusterId);
@@ -93,7 +112,7 @@ public final class TieredStorage {
         divideQuotas();
     }
 
-    /** Each shard gets the share of a broker's quotas that it has of the tiered partitions that the broker leads. */
+    /** Divides the broker's quotas among the shards in proportion to the tiered partitions that each shard leads. */
     private void divideQuotas() {
         long copyLimit = config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND);
         long fetchLimit = config.getLong(BrokerConfigKeys.REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND);
@@ -112,7 +131,7 @@ public final class TieredStorage {
         context.fetchQuota.limit(fetchLimit, share);
     }
 
-    /** Applies a metadata change, after the replicas have done so. */
+    /** Applies a metadata change. Called after the replicas have applied the change. */
     public void onMetadata(MetadataDelta delta) {
         MetadataImage before = delta.before();
         for (Uuid id : delta.removedTopics()) {
@@ -152,9 +171,9 @@ public final class TieredStorage {
     }
 
     /**
-     * Follows the configuration and the role of a log.
+     * Starts or stops a log's tiered storage tasks to match its configuration and replica role.
      *
-     * @param leaderEpoch the epoch in which this broker leads it; -1 if it does not
+     * @param leaderEpoch the epoch in which this broker leads the partition, or -1 if it is not the leader
      */
     public void update(PartitionLog log, int leaderEpoch) {
         if (isStopped) {
@@ -178,7 +197,7 @@ public final class TieredStorage {
         }
     }
 
-    /** {@code turnOffEpoch} is 0 unless this broker has to delete the log's uploads. */
+    /** Handles a log that is not tiered. {@code turnOffEpoch} is 0 unless this broker must delete remote segments. */
     private void updateWithoutTiering(PartitionLog log, int turnOffEpoch) {
         TurnOffSweep running = turnedOff.get(log);
         if (running != null && running.turnOffEpoch() == turnOffEpoch) {
@@ -195,8 +214,9 @@ public final class TieredStorage {
     }
 
     /**
-     * Prepares the appendable log of an elected replica, and returns whether it may lead now. Otherwise the caller asks
-     * again after {@code onProgress}, and when the log becomes appendable. See {@link LeaderCatchUp}.
+     * Prepares a newly elected replica's log, which must be appendable, and returns whether the replica may start
+     * leading. If the result is false, the caller must call again after {@code onProgress} runs and whenever the log
+     * becomes appendable. See {@link LeaderCatchUp}.
      */
     public boolean prepareToLead(PartitionLog log, PartitionImage elected, Runnable onProgress) {
         PartitionTier tier = tiers.get(log);
@@ -207,7 +227,10 @@ public final class TieredStorage {
         }
     }
 
-    /** Passes on the transactions that a prepared log must end before any write, each with whether it has committed. */
+    /**
+     * Calls {@code action} for each transaction whose marker was lost, passing true if the transaction was committed.
+     * After {@link #prepareToLead}, the leader must complete these transactions before accepting any write.
+     */
     public void forEachLostMarker(PartitionLog log, BiConsumer<ProducerEntry, Boolean> action) {
         PartitionTier tier = tiers.get(log);
         if (tier != null) {
@@ -215,7 +238,7 @@ public final class TieredStorage {
         }
     }
 
-    /** Ends all work for a log. Its objects stay. */
+    /** Stops all tasks for a log, without deleting its remote data. */
     public void remove(PartitionLog log) {
         PartitionTier tier = tiers.remove(log);
         if (tier != null) {
@@ -228,7 +251,7 @@ public final class TieredStorage {
         }
     }
 
-    /** The state of the store and of this shard's tiered partitions. */
+    /** Returns the health of the object store and of this shard's tiered partitions. */
     public StoreStatus status() {
         List<String> problems = new ArrayList<>();
         tiers.forEach((log, tier) -> Optional.ofNullable(tier.problem())
@@ -241,7 +264,7 @@ public final class TieredStorage {
                         .filter(each -> problem.isEmpty() || !each.endsWith(PartitionTier.REQUESTS_FAIL)).toList());
     }
 
-    /** Reports the metrics, if the node has a store or a tiered topic. */
+    /** Reports the metrics, if the node has an object store or a tiered topic. */
     public void report(MetricReport report) {
         if (hasStore || !tiers.isEmpty()) {
             StoreStatus status = status();
@@ -255,7 +278,7 @@ public final class TieredStorage {
         }
     }
 
-    /** Stops for good. */
+    /** Stops all tasks permanently. */
     public void stop() {
         isStopped = true;
         tiers.values().forEach(PartitionTier::stop);

@@ -7,17 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The start offset that {@code retention.ms} and {@code retention.bytes} give a tiered partition. Each record counts
- * once: in the manifest, or after its end (KAFKA-20732). Unlisted objects do not count (KAFKA-17062).
+ * The log start offset that results from applying {@code retention.ms} and {@code retention.bytes} across both storage
+ * tiers. A record that is stored both locally and remotely counts only once toward the partition size (KAFKA-20732).
+ * Objects that the manifest does not list are not counted (KAFKA-17062).
  *
- * @param reason the setting that has removed the last segment
+ * @param reason the setting that caused the last segment to expire
  */
 record TotalRetention(long startOffset, String reason) {
     /**
-     * Applies retention.
+     * Computes the log start offset.
      *
-     * @param closed the committed local segments after the manifest's end
-     * @param localBytes the size of all records after the manifest's end
+     * @param closed the closed, committed local segments beyond the manifest's end offset
+     * @param localBytes the size of all local records beyond the manifest's end offset
      */
     static TotalRetention of(LogConfig config, RemoteSegments uploaded, List<LocalTier.Part> closed, long localBytes,
             long nowMs) {

@@ -12,9 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the uploads of a partition whose tiering was turned off, on its leader. The event covers the leader epochs
- * before {@link StorageImage#turnOffEpoch}. Later uploads stay, because only old metadata can have tiering off beside
- * them. The sweep is repeated at its interval, because a former leader's writes may arrive late.
+ * Deletes a partition's remote segments after tiered storage has been disabled for the topic. Runs on the partition
+ * leader.
+ *
+ * <p>Only segments uploaded in leader epochs before {@link StorageImage#turnOffEpoch} are deleted. Later segments are
+ * kept, because their existence means that this broker's metadata is out of date. The deletion is repeated every sweep
+ * interval, because writes from a former leader may arrive late.
  */
 final class TurnOffSweep {
     private static final Logger LOG = LoggerFactory.getLogger(TurnOffSweep.class);
@@ -55,7 +58,7 @@ final class TurnOffSweep {
         steps.stop();
     }
 
-    /** The manifest is emptied first. That fences former leaders, so no manifest lists a deleted object. */
+    /** Empties the manifest before deleting. This fences former leaders, so no manifest refers to a deleted object. */
     private void onRead(StoredManifest stored) {
         if (stored.valid(turnOffEpoch) != null) {
             LOG.warn("Partition {}: tiering is off, but {} was written after it was turned off. Its records stay, and"

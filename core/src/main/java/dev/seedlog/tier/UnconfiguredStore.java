@@ -13,8 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of a broker that has none, although a topic is tiered. It acts like one that is down, so the broker keeps
- * all segments, and does not take its first local offset for the start of a partition.
+ * A placeholder for a broker that hosts a tiered topic but has no object store configured. Every request fails, as in
+ * an outage. As a result, the broker keeps all local segments and does not mistake its local log start offset for the
+ * partition's log start offset.
  */
 final class UnconfiguredStore implements ObjectStore {
     static final StoreError ERROR = new StoreError(StoreError.Kind.REJECTED, "seedlog.remote.storage.url",

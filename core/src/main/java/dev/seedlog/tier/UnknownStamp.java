@@ -3,13 +3,14 @@ package dev.seedlog.tier;
 import dev.seedlog.base.Nanos;
 
 /**
- * A stamp in the store that this shard's metadata lacks. Usually another broker has just put it, and its record is on
- * the way. The cluster is a clone only if the metadata keeps advancing without that record. Controllers append no-op
- * records, so the metadata of an idle cluster advances too (KIP-835).
+ * Distinguishes metadata lag from a cloned cluster when the object store contains a fencing token that is not in this
+ * shard's metadata. Usually another broker has just written the token, and the metadata record will arrive shortly. The
+ * cluster is considered a clone only if the metadata keeps advancing without that record. This also works in an idle
+ * cluster, because controllers append no-op records (KIP-835).
  */
 final class UnknownStamp {
     private static final long MAX_USUAL_LAG_NANOS = Nanos.ofSeconds(3);
-    /** The first updates may have been sent before the stamp was reserved. */
+    /** Several updates are required, because the first few may have been sent before the token was reserved. */
     private static final int MIN_UPDATES = 4;
 
     private final long foundNanos;
@@ -19,7 +20,7 @@ final class UnknownStamp {
         this.foundNanos = foundNanos;
     }
 
-    /** Counts an update of the metadata that has not changed the store's identity. */
+    /** Counts a metadata update that did not change the object store identity. */
     void onMetadata() {
         updates = Math.min(MIN_UPDATES, updates + 1);
     }

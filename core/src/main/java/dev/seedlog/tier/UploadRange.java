@@ -7,24 +7,28 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets of one upload.
+ * The offset range to upload as one remote segment. The range may span several local segments.
  *
- * @param expectedBytes an estimate of its size
+ * @param expectedBytes the estimated size of the range
  */
 record UploadRange(long baseOffset, long endOffset, long expectedBytes) {
-    /** Beyond so many segments, each new one has a share of all bytes. So a manifest grows only logarithmically. */
+    /**
+     * Once a manifest has this many segments, each new segment must reach a fixed fraction of the total remote size.
+     * The manifest therefore grows only logarithmically.
+     */
     static final int SMALL_SEGMENTS = 4_096;
 
     private static final long MAX_MERGED_BYTES = 1L << 30;
-    /** An upload takes this part of the segments that wait, so that small ones do not fall behind. */
+    /** An upload merges one eighth of the waiting segments, so that uploads keep up even with small segments. */
     private static final int BACKLOG_DIVISOR = 8;
 
     /**
-     * The next upload: from the manifest's end, even within a segment, to the end of a closed segment. Null if there is
-     * none yet.
+     * Returns the next range to upload, or null if nothing is ready. The range starts at the manifest's end offset,
+     * which may be inside a local segment, and ends at the end of a closed segment.
      *
-     * @param closed the segments from the manifest's end on that are below the last stable offset
-     * @param endsWithBatch whether the log has the record before an offset; a compaction may have removed it
+     * @param closed the closed segments between the manifest's end offset and the last stable offset
+     * @param endsWithBatch tests whether the log contains the record just before an offset, which compaction may have
+     *     removed
      */
     static @Nullable UploadRange next(RemoteSegments uploaded, List<LocalTier.Part> closed,
             LongPredicate endsWithBatch) {

@@ -3,7 +3,10 @@ package dev.seedlog.tier;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Limits the uploads of a shard, each of which has a part in memory. Partitions get a slot in turn. */
+/**
+ * Limits the number of concurrent uploads on a shard, because each upload buffers one multipart upload part in memory.
+ * Waiting partitions are served in FIFO order.
+ */
 final class UploadSlots {
     private final Set<Runnable> waiting = new LinkedHashSet<>();
     private final int count;
@@ -13,7 +16,10 @@ final class UploadSlots {
         this.count = count;
     }
 
-    /** Takes a slot. If none is free, {@code retry} is called when one is, unless it is {@link #cancel}ed. */
+    /**
+     * Tries to acquire a slot. If no slot is free, returns false and calls {@code retry} when a slot becomes available,
+     * unless {@link #cancel} is called first.
+     */
     boolean tryAcquire(Runnable retry) {
         if (used == count) {
             waiting.add(retry);

@@ -13,7 +13,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Uploads a leader's closed segments one after the other, and those again whose objects are missing or damaged. */
+/**
+ * Uploads a partition leader's closed segments to the object store, one upload at a time. It also re-uploads segments
+ * whose remote copy is missing or corrupt.
+ */
 final class Uploader {
     private final PartitionTier tier;
     private final ManifestOwner manifest;
@@ -49,13 +52,13 @@ final class Uploader {
         return steps.isFailing();
     }
 
-    /** Starts no further upload, or does so again. */
+    /** Pauses or resumes the uploader. Pausing does not affect an upload that is already running. */
     void setPaused(boolean paused) {
         isPaused = paused;
         advance();
     }
 
-    /** An object of a listed segment is missing or damaged. It is replaced if the local log still has its records. */
+    /** Schedules a re-upload of a missing or corrupt remote segment, if the local log still has its records. */
     void onBroken(RemoteSegment segment) {
         broken.add(segment);
         advance();
@@ -67,7 +70,7 @@ final class Uploader {
         }
     }
 
-    /** Starts the next upload, if there is one and nothing holds it back. */
+    /** Starts the next upload if a segment is ready and uploading is currently allowed. */
     void advance() {
         PartitionManifest claimed = manifest.claimed();
         if (claimed == null || upload != null || isPaused || isBackingOff || manifest.isPublishing()
@@ -123,7 +126,7 @@ final class Uploader {
     }
 
     private void onFailed(StoreError error) {
-        // Retention or DeleteRecords may have overtaken the upload. That is no failure of the store.
+        // Retention or DeleteRecords may have deleted the records during the upload. That does not count as an error.
         if (requireNonNull(upload).name().baseOffset() >= tier.log.logStartOffset()) {
             tier.context.env.probes().hit("tier.upload.failed");
             tier.count(TierMeter.COPY_ERRORS, 1);

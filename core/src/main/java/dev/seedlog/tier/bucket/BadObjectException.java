@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.seedlog.env.store.StoreError;
 
-/** An object has not the content that was written, or has a format that this version cannot read. */
+/** Thrown when an object read from the object store is corrupt, or has a format that this release cannot read. */
 public final class BadObjectException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -19,13 +19,19 @@ public final class BadObjectException extends RuntimeException {
         return new BadObjectException("it is damaged: " + problem, false);
     }
 
-    /** The error for the object at this URL. An object of a newer format is not damaged, and must not be replaced. */
+    /**
+     * Converts this exception to an error for the object at the given URL. An object in a newer format is not reported
+     * as corrupt, because it must not be replaced.
+     */
     public StoreError at(String url) {
         return new StoreError(isNewer ? StoreError.Kind.REJECTED : StoreError.Kind.DAMAGED, url,
                 requireNonNull(getMessage()));
     }
 
-    /** The same for a read. Two such errors are equal only if their reads have returned the same bytes. */
+    /**
+     * Like {@link #at(String)}, but includes the size and checksum of the bytes read. Comparing two such errors shows
+     * whether both reads returned the same bytes.
+     */
     public StoreError at(String url, byte[] read) {
         return new BadObjectException(getMessage() + " (read " + read.length + " bytes with CRC32C "
                 + Integer.toHexString(ObjectFormat.checksum(read, 0)) + ")", isNewer).at(url);

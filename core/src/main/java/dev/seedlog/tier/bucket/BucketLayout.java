@@ -7,18 +7,18 @@ import dev.seedlog.metadata.StoreIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys below a cluster's location.
+ * Defines the object keys that tiered storage uses, relative to the cluster's object store URL.
  *
  * <pre>
- * cluster                                     the id of the only cluster that writes here
- * stamps/EPOCH-TOKEN                          shows the age of this store; see {@link StoreIdentity}
- * probes/NODE-SHARD                           tests whether the store honors conditions
- * deleted/TOPIC-ID                            the topic is deleted, and some of its objects may be left
+ * cluster                                     the id of the only cluster allowed to write here
+ * stamps/EPOCH-TOKEN                          a fencing token that reveals outdated copies; see {@link StoreIdentity}
+ * probes/NODE-SHARD                           a scratch object for testing conditional writes
+ * deleted/TOPIC-ID                            marks a deleted topic that may still have objects
  * topics/TOPIC-ID/PARTITION/manifest          the {@link PartitionManifest}
- * topics/TOPIC-ID/PARTITION/restored          the first manifest of a restored partition
+ * topics/TOPIC-ID/PARTITION/restored          the initial manifest of a restored partition
  * topics/TOPIC-ID/PARTITION/SEGMENT.log       record batches, as in a segment file; see {@link SegmentName}
- * topics/TOPIC-ID/PARTITION/SEGMENT.index     their {@link SegmentIndex}
- * topics/TOPIC-ID/PARTITION/SEGMENT.verified  a replica has read both back, so the local copies may go
+ * topics/TOPIC-ID/PARTITION/SEGMENT.index     the {@link SegmentIndex}
+ * topics/TOPIC-ID/PARTITION/SEGMENT.verified  a replica has verified both objects, so local copies may be deleted
  * </pre>
  */
 public final class BucketLayout {
@@ -33,23 +33,23 @@ public final class BucketLayout {
     public static final String INDEX_SUFFIX = ".index";
     public static final String VERIFIED_SUFFIX = ".verified";
 
-    /** A directory's name has at most 255 bytes, and the id tells topics apart. */
+    /** Topic names are shortened to fit the 255-byte limit on directory names. The topic id keeps keys unique. */
     private static final int MAX_NAME_CHARS = 200;
 
     private BucketLayout() {
     }
 
-    /** The content of an object whose key says everything. */
+    /** Returns placeholder content for a marker object, where only the key matters. */
     public static BufferSlice markerContent() {
         return BufferSlice.of(new byte[] {'\n'});
     }
 
-    /** The part of a key that stands for a topic. */
+    /** Returns the key component that identifies a topic. */
     public static String topicPart(String topic, Uuid topicId) {
         return topic.substring(0, Math.min(topic.length(), MAX_NAME_CHARS)) + "-" + topicId;
     }
 
-    /** The id in a {@link #topicPart}; null if the text is none. */
+    /** Extracts the topic id from a {@link #topicPart}, or returns null if the string is malformed. */
     public static @Nullable Uuid topicIdOf(String topicPart) {
         int at = topicPart.length() - Uuid.ZERO.toString().length();
         try {
@@ -59,7 +59,7 @@ public final class BucketLayout {
         }
     }
 
-    /** The prefix of a partition's objects, with its slash. */
+    /** Returns the key prefix of a partition's objects, including the trailing slash. */
     public static String partitionPrefix(TopicPartition partition, Uuid topicId) {
         return TOPICS + topicPart(partition.topic(), topicId) + "/" + partition.partition() + "/";
     }

@@ -4,12 +4,13 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.record.Crc32c;
 
 /**
- * Whole batches of an uploaded segment, which are read and verified together.
+ * A run of complete record batches within a remote segment. A chunk is the unit of reading and checksum verification.
  *
- * @param position the position of the first batch in the object
+ * @param position the byte position of the first batch in the segment object
  * @param endOffset the offset after the last batch
- * @param maxTimestampMs the largest timestamp of the batches, or -1
- * @param checksum the CRC32C of all bytes, including the offsets and epochs that the batches' own checksums leave out
+ * @param maxTimestampMs the largest batch timestamp, or -1
+ * @param checksum the CRC32C of all bytes, including the base offsets and leader epochs that batch checksums do not
+ *     cover
  */
 public record Chunk(long position, int sizeBytes, long endOffset, long maxTimestampMs, int checksum) {
     /**

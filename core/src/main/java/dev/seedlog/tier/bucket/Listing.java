@@ -10,9 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Lists objects page after page. */
+/** Helpers that list objects in the object store and handle pagination. */
 public final class Listing {
-    /** Sorts after all names of the {@link BucketLayout}. */
+    /** Sorts after every file name used in the {@link BucketLayout}. */
     private static final String AFTER_ALL_FILES = "z";
 
     private Listing() {
@@ -23,7 +23,7 @@ public final class Listing {
         range(store, prefix, "", key -> false, done);
     }
 
-    /** Lists the names of the folders directly below a prefix. It reads at most one page for each of them. */
+    /** Lists the folder names directly below a prefix, reading at most one result page per folder. */
     public static void folders(ObjectStore store, String prefix, StoreDone<SortedSet<String>> done) {
         addFolders(store, prefix, "", new TreeSet<>(), done);
     }
@@ -48,9 +48,9 @@ public final class Listing {
     }
 
     /**
-     * Lists the objects after a key.
+     * Lists the objects whose keys sort after {@code afterKey}.
      *
-     * @param isEnough whether no page is needed after one that ends with this key
+     * @param isEnough receives the last key of a result page, and returns true to stop the listing
      */
     public static void range(ObjectStore store, String prefix, String afterKey, Predicate<String> isEnough,
             StoreDone<List<ListedObject>> done) {

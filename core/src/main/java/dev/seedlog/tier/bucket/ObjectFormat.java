@@ -21,8 +21,9 @@ import java.util.zip.CRC32C;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * The frame of manifests and indexes: four letters for the kind, the CRC32C of the rest, a 16-bit version, and the
- * fields in the encoding of Kafka's flexible messages.
+ * The binary format shared by manifests and segment indexes. An object consists of a four-letter magic number for its
+ * type, a CRC32C of the remaining bytes, a 16-bit format version, and the fields, which are encoded as in Kafka's
+ * flexible message versions.
  */
 enum ObjectFormat {
     MANIFEST("SLMF", "manifest"), INDEX("SLIX", "index");
@@ -52,9 +53,9 @@ enum ObjectFormat {
     }
 
     /**
-     * Checks the frame, and reads the fields.
+     * Validates the header and checksum, and decodes the fields.
      *
-     * @throws BadObjectException if the bytes are no such object of this version
+     * @throws BadObjectException if the bytes are not a valid object of this type and format version
      */
     <T> T decode(byte[] bytes, Function<WireReader, T> fields) {
         try {
@@ -78,12 +79,12 @@ enum ObjectFormat {
         }
     }
 
-    /** The checksum in the frame of an encoded object. */
+    /** Returns the checksum stored in the header of an encoded object. */
     static int checksumIn(byte[] encoded) {
         return ByteBuffer.wrap(encoded).getInt(CHECKSUM_AT);
     }
 
-    /** The CRC32C of the bytes from a position on. */
+    /** Computes the CRC32C of the bytes from index {@code from} to the end. */
     static int checksum(byte[] bytes, int from) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, from, bytes.length - from);

@@ -1,21 +1,22 @@
 package dev.seedlog.tier.bucket;
 
 /**
- * The one object of a partition that changes. It says which segments are the log, and where the log starts. Only the
- * leader replaces it, by compare-and-swap.
+ * Lists the segments that make up a partition's remote log, and records the log start offset. The manifest is the
+ * partition's only mutable object in the object store. Only the leader replaces it, using compare-and-swap.
  *
- * @param leaderEpoch the epoch of its writer. A leader of an earlier epoch does not replace it
- * @param sequence grows with each write, so that no version of the object repeats
- * @param isDisabled whether tiered storage was turned off. Then the log no longer starts where the manifest says
- * @param setAsideBelow unlisted objects below this offset may be the only copy of their records, and stay. It equals
- *     the start if that is merely the first offset which a leader has found
+ * @param leaderEpoch the epoch of the leader that wrote the manifest. A leader with a lower epoch does not replace it
+ * @param sequence incremented on every write, so that the object's version never repeats
+ * @param isDisabled whether tiered storage was disabled, in which case the manifest's start offset no longer applies
+ * @param setAsideBelow unlisted segments below this offset are quarantined: they are kept because they may be the only
+ *     copy of their records. Equals the start offset if that is merely the first offset that a leader could find,
+ *     rather than the result of a deletion
  */
 public record PartitionManifest(TopicDescription topic, int partition, int leaderEpoch, long sequence,
         boolean isDisabled, long setAsideBelow, RemoteSegments segments) {
     /**
-     * Decodes an object.
+     * Decodes a manifest.
      *
-     * @throws BadObjectException if it is no manifest of this version
+     * @throws BadObjectException if the bytes are not a valid manifest in the supported format version
      */
     public static PartitionManifest decode(byte[] bytes) {
         return ObjectFormat.MANIFEST.decode(bytes, in -> new PartitionManifest(TopicDescription.read(in),
@@ -36,35 +37,41 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
     }
 
     /**
-     * The object {@link BucketLayout#RESTORED} of the same partition in a new topic.
+     * Creates the {@link BucketLayout#RESTORED} manifest for restoring this partition into a new topic.
      *
-     * @param url the URL of the partition that has this manifest
+     * @param url the URL of the source partition, which this manifest belongs to
      */
     public PartitionManifest restoredAs(TopicDescription newTopic, String url) {
         return new PartitionManifest(newTopic, partition, 0, 0, false, 0, segments.restoredFrom(url));
     }
 
-    /** The end of the last deletion by retention or DeleteRecords; 0 if the start is not the result of one. */
+    /**
+     * Returns the offset below which retention or DeleteRecords has deleted all records, or 0 if the start offset is
+     * not the result of a deletion.
+     */
     public long deletedBelow() {
         return isDisabled || setAsideBelow >= segments.startOffset() ? 0 : segments.startOffset();
     }
 
-    /** Whether tiering was turned off, in this leader epoch or by this manifest, since it has listed anything. */
+    /**
+     * Returns whether this manifest is obsolete because tiered storage was disabled: either the manifest is marked as
+     * disabled, or it was written before leader epoch {@code turnOffEpoch}.
+     */
     public boolean isVoid(int turnOffEpoch) {
         return isDisabled || leaderEpoch < turnOffEpoch;
     }
 
-    /** Whether the objects of an unlisted segment must stay. */
+    /** Returns whether a segment that this manifest does not list is quarantined and must be kept. */
     public boolean setsAside(SegmentName name) {
         return name.baseOffset() < setAsideBelow;
     }
 
-    /** Whether the listed segments have all records of another one that are not deleted. */
+    /** Returns whether the listed segments contain all undeleted records of the given segment. */
     public boolean covers(SegmentName name) {
         return !setsAside(name) && segments.epochOf(name.endOffset() - 1) == name.lastEpoch();
     }
 
-    /** This manifest after retention or DeleteRecords has deleted all records below an offset. */
+    /** Returns a manifest in which retention or DeleteRecords has deleted all records below the offset. */
     public PartitionManifest deleteBelow(long offset) {
         return offset < segments.startOffset() || offset <= deletedBelow() ? this : new PartitionManifest(topic,
                 partition, leaderEpoch, sequence, isDisabled, 0, segments.startingAt(offset));
@@ -76,7 +83,7 @@ public record PartitionManifest(TopicDescription topic, int partition, int leade
                 segments);
     }
 
-    /** This manifest with other segments. */
+    /** Returns a copy of this manifest with the given segments. */
     public PartitionManifest with(RemoteSegments others) {
         return new PartitionManifest(topic, partition, leaderEpoch, sequence, isDisabled,
                 Math.min(setAsideBelow, others.startOffset()), others);

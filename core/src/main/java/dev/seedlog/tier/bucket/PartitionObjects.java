@@ -21,11 +21,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects of one partition. Each read checks what it gets, and fails with {@link StoreError.Kind#DAMAGED} rather
- * than return other bytes than were written.
+ * Provides access to one partition's manifest and segments in the object store. Reads verify the data they receive, and
+ * fail with {@link StoreError.Kind#DAMAGED} instead of returning corrupt bytes.
  */
 public final class PartitionObjects {
-    /** The largest manifest or index that is read. Anything may have replaced the object. */
+    /** Limits the size of a manifest or index read, because the object may have been replaced by arbitrary data. */
     private static final int MAX_METADATA_BYTES = 256 * 1024 * 1024;
 
     private final ObjectStore store;
@@ -33,10 +33,10 @@ public final class PartitionObjects {
     private final Function<String, ObjectStore> origins;
 
     /**
-     * Names the objects without reading them.
+     * Creates an instance without sending any request.
      *
-     * @param prefix the partition's prefix in the store, see {@link BucketLayout#partitionPrefix}
-     * @param origins opens the URL of a partition from which segments were restored
+     * @param prefix the partition's key prefix, see {@link BucketLayout#partitionPrefix}
+     * @param origins opens the object store at a source partition's URL, for reading restored segments
      */
     public PartitionObjects(ObjectStore store, String prefix, Function<String, ObjectStore> origins) {
         this.store = store;
@@ -48,7 +48,7 @@ public final class PartitionObjects {
         return store;
     }
 
-    /** The key of one of the partition's objects; of none, its prefix. */
+    /** Returns the key for a file name in this partition. An empty name yields the partition's prefix. */
     public String key(String file) {
         return prefix + file;
     }
@@ -63,7 +63,7 @@ public final class PartitionObjects {
         return (segment.isRestored() ? segment.origin() : url()) + "/" + segment.name() + suffix;
     }
 
-    /** Reads a manifest without checking it, for a caller that needs its version even if it is damaged. */
+    /** Reads a manifest without verifying it, for callers that need the object version even if it is corrupt. */
     public void readUnchecked(String file, StoreDone<ObjectContent> done) {
         store.get(key(file), 0, MAX_METADATA_BYTES, done);
     }
@@ -73,7 +73,7 @@ public final class PartitionObjects {
         readUnchecked(file, checked(url() + "/" + file, this::decodeManifest, done));
     }
 
-    /** Replaces {@link BucketLayout#MANIFEST}. {@code done} gets its new version. */
+    /** Replaces {@link BucketLayout#MANIFEST}. {@code done} receives the new object version. */
     public void writeManifest(PartitionManifest manifest, PutCondition condition, StoreDone<String> done) {
         store.put(key(BucketLayout.MANIFEST), BufferSlice.of(manifest.encode()), condition, done);
     }
@@ -106,7 +106,7 @@ public final class PartitionObjects {
                 checked(urlOf(segment, BucketLayout.INDEX_SUFFIX), decode, done));
     }
 
-    /** Reads the index of a segment that no manifest is known to list, and returns what a manifest would say of it. */
+    /** Reconstructs the manifest entry for an unlisted segment by reading the segment's index. */
     public void describe(SegmentName name, StoreDone<RemoteSegments> done) {
         String file = name + BucketLayout.INDEX_SUFFIX;
         readUnchecked(file, checked(url() + "/" + file, bytes -> {
@@ -119,9 +119,9 @@ public final class PartitionObjects {
     }
 
     /**
-     * Reads the batches of a chunk. Those of a restored segment get the leader epoch 0.
+     * Reads the record batches in a chunk. For a restored segment, the batches' leader epochs are reset to 0.
      *
-     * @param done gets bytes that are only valid during the call
+     * @param done receives bytes that are valid only during the callback
      */
     public void readChunk(RemoteSegment segment, Chunk chunk, StoreDone<BufferSlice> done) {
         String url = urlOf(segment, BucketLayout.LOG_SUFFIX);
@@ -140,7 +140,10 @@ public final class PartitionObjects {
                 }, done::onFailure));
     }
 
-    /** A client that has seen a later epoch than the partition's would reject all metadata as stale (KIP-320). */
+    /**
+     * Sets each batch's leader epoch to 0. A client that saw a higher epoch than the restored partition's current epoch
+     * would reject all metadata as stale (KIP-320).
+     */
     private static void resetEpochs(UnsafeBuffer batches) {
         MutableRecordBatch batch = new MutableRecordBatch();
         BatchCursor cursor = new BatchCursor().wrap(batches, 0, batches.capacity());
@@ -149,7 +152,7 @@ public final class PartitionObjects {
         }
     }
 
-    /** Lists at least the objects of the segments that begin from one offset to before another one. */
+    /** Lists the objects of all segments with a base offset in {@code [fromOffset, toOffset)}, and possibly more. */
     public void list(long fromOffset, long toOffset, StoreDone<List<ListedObject>> done) {
         String lastKey = key(SegmentName.before(toOffset));
         Listing.range(store, prefix, fromOffset == 0 ? "" : key(SegmentName.before(fromOffset)),
@@ -157,9 +160,10 @@ public final class PartitionObjects {
     }
 
     /**
-     * Compares segments with a listing that began after their upload. Restored segments are not compared.
+     * Checks segments against an object listing, which must have started after they were uploaded. Restored segments
+     * are skipped.
      *
-     * @return the segments that have a missing object or one of another size, each with its error
+     * @return the error for each segment that has a missing object or an object of the wrong size
      */
     public Map<RemoteSegment, StoreError> findBroken(List<RemoteSegment> segments, List<ListedObject> listing) {
         Map<String, Long> sizes = new TreeMap<>();
@@ -177,7 +181,10 @@ public final class PartitionObjects {
         return broken;
     }
 
-    /** The segments that a listing does not show as verified. A restored segment has no local copy, and is left out. */
+    /**
+     * Returns the segments that have no verification marker in the listing. Restored segments are skipped, because they
+     * have no local copy.
+     */
     public List<RemoteSegment> findUnverified(List<RemoteSegment> segments, List<ListedObject> listing) {
         Set<String> keys = new TreeSet<>();
         listing.forEach(object -> keys.add(object.key()));
@@ -186,9 +193,10 @@ public final class PartitionObjects {
     }
 
     /**
-     * The error of a segment's object with this suffix; null if it has the right size.
+     * Returns an error if the segment's object with the given suffix is missing or has the wrong size, or null
+     * otherwise.
      *
-     * @param listedBytes its size in a listing; null if it is not there
+     * @param listedBytes the object's size in a listing, or null if the object was not listed
      */
     public @Nullable StoreError checkSize(RemoteSegment segment, String suffix, @Nullable Long listedBytes) {
         long expected = suffix.equals(BucketLayout.LOG_SUFFIX) ? segment.sizeBytes() : segment.indexBytes();

@@ -1,14 +1,15 @@
 package dev.seedlog.tier.bucket;
 
 /**
- * An entry of a manifest: the objects that have a range of offsets.
+ * A manifest entry that describes one segment in the object store.
  *
- * @param endOffset the offset after the range. It is below that in the name if the rest is no longer part of the log
- * @param sizeBytes the size of the object with the batches
- * @param indexChecksum the checksum of the index, which has those of the batches
- * @param maxTimestampMs the largest timestamp of the batches, or -1
- * @param uploadedMs the time of the upload
- * @param origin the URL of the partition from which the segment was restored, or empty. Such objects are only read
+ * @param endOffset the exclusive end offset. It is lower than the end offset in {@code name} if the segment's last
+ *     records are no longer part of the log
+ * @param sizeBytes the size of the object that holds the record batches
+ * @param indexChecksum the checksum of the segment index, which in turn contains the chunk checksums
+ * @param maxTimestampMs the largest batch timestamp, or -1
+ * @param uploadedMs the upload time
+ * @param origin the URL of the partition from which the segment was restored, or empty. Restored segments are read-only
  */
 public record RemoteSegment(SegmentName name, long endOffset, long sizeBytes, int indexBytes, int indexChecksum,
         long maxTimestampMs, long uploadedMs, String origin) {
@@ -16,28 +17,28 @@ public record RemoteSegment(SegmentName name, long endOffset, long sizeBytes, in
         return name.baseOffset();
     }
 
-    /** Whether the objects belong to another topic. */
+    /** Returns whether the segment was restored from another topic, which still owns the objects. */
     public boolean isRestored() {
         return !origin.isEmpty();
     }
 
-    /** Whether its last records are no longer part of the log. */
+    /** Returns whether the segment was truncated, so that its last records are no longer part of the log. */
     public boolean isCut() {
         return endOffset < name.endOffset();
     }
 
-    /** The time from which its age counts. */
+    /** Returns the timestamp used for time-based retention. */
     public long retentionTimestampMs() {
         return maxTimestampMs >= 0 ? maxTimestampMs : uploadedMs;
     }
 
-    /** This segment without the records from an offset on. */
+    /** Returns this segment without the records at or above the offset. */
     public RemoteSegment cutAt(long offset) {
         return offset >= endOffset ? this : new RemoteSegment(name, offset, sizeBytes, indexBytes, indexChecksum,
                 maxTimestampMs, uploadedMs, origin);
     }
 
-    /** This segment as a topic lists it that is restored from the partition at this URL. */
+    /** Returns this segment's entry for a topic that is restored from the partition at the given URL. */
     public RemoteSegment restoredFrom(String url) {
         return isRestored() ? this : new RemoteSegment(name, endOffset, sizeBytes, indexBytes, indexChecksum,
                 maxTimestampMs, uploadedMs, url);

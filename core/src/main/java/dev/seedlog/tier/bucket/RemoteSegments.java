@@ -8,28 +8,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The uploaded records of a partition. Each segment ends above {@code startOffset}. Those of a stored manifest are
- * contiguous; a leader that misses objects has a view with {@linkplain #gapsBelow gaps}. Immutable.
+ * An immutable list of a partition's remote segments, in offset order. Every segment ends above {@code startOffset}.
+ * The segments in a stored manifest are contiguous, but a leader's in-memory list can have {@linkplain #gapsBelow gaps}
+ * if objects are missing.
  *
- * @param startOffset the first offset of the partition in any tier; it may be within the first segment
+ * @param startOffset the log start offset across both tiers, which may be inside the first segment
  * @param epochs the leader epochs of the records
  */
 public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<EpochEntry> epochs) {
-    /** The offsets from one to before another one, which no segment has. */
+    /** An offset range {@code [fromOffset, toOffset)} that no segment covers. */
     public record Gap(long fromOffset, long toOffset) {
     }
 
-    /** A partition that starts at this offset, and has uploaded nothing. */
+    /** Returns an empty segment list with the given log start offset. */
     public static RemoteSegments emptyAt(long startOffset) {
         return new RemoteSegments(startOffset, List.of(), List.of());
     }
 
-    /** The offset at which the next upload begins. */
+    /** Returns the offset at which the next upload starts. */
     public long endOffset() {
         return all.isEmpty() ? startOffset : all.get(all.size() - 1).endOffset();
     }
 
-    /** The gaps before and between the segments, and from their end to an offset; in order. */
+    /** Returns the gaps in order: before the first segment, between segments, and from the end up to the offset. */
     public List<Gap> gapsBelow(long offset) {
         List<Gap> gaps = new ArrayList<>();
         long nextOffset = startOffset;
@@ -45,7 +46,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         return gaps;
     }
 
-    /** These segments from the end of the last of their {@link #gapsBelow} on. */
+    /** Returns the segments that follow the last gap reported by {@link #gapsBelow}. */
     public RemoteSegments afterGapsBelow(long offset) {
         return startingAt(gapsBelow(offset).stream().mapToLong(Gap::toOffset).max().orElse(startOffset));
     }
@@ -54,7 +55,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         return all.stream().mapToLong(RemoteSegment::sizeBytes).sum();
     }
 
-    /** The number of the first segment that ends above an offset; the number of segments if there is none. */
+    /** Returns the index of the first segment that ends above the offset, or the segment count if there is none. */
     public int indexOf(long offset) {
         int low = 0;
         int high = all.size();
@@ -69,7 +70,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         return low;
     }
 
-    /** The segments with records from one offset to before another one. */
+    /** Returns the segments that have records in {@code [fromOffset, toOffset)}. */
     public List<RemoteSegment> between(long fromOffset, long toOffset) {
         return fromOffset >= toOffset ? List.of()
                 : all.subList(indexOf(fromOffset), Math.min(all.size(), indexOf(toOffset - 1) + 1));
@@ -81,15 +82,16 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         return index < all.size() && all.get(index).name().equals(name);
     }
 
-    /** The leader epoch of an uploaded record; otherwise -1. */
+    /** Returns the leader epoch at the offset, or -1 if the offset is outside the remote log. */
     public int epochOf(long offset) {
         return offset < startOffset || offset >= endOffset() ? -1 : LeaderEpochs.of(epochs).epochOf(offset);
     }
 
     /**
-     * These segments with one that continues them, or that replaces one with the same range. Any other is ignored.
+     * Returns a list that includes the given segment. The segment is appended if it starts at the end offset, or
+     * replaces an existing segment with the same offset range. Any other segment is ignored.
      *
-     * @param itsEpochs the leader epochs of its records
+     * @param itsEpochs the leader epochs of the segment's records
      */
     public RemoteSegments with(RemoteSegment segment, List<EpochEntry> itsEpochs) {
         long fromOffset = Math.max(segment.baseOffset(), startOffset);
@@ -113,7 +115,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         return new RemoteSegments(startOffset, changed, joined.entries());
     }
 
-    /** These segments without the records below an offset. */
+    /** Returns this list without the records below the offset. */
     public RemoteSegments startingAt(long offset) {
         if (offset <= startOffset) {
             return this;
@@ -125,7 +127,7 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
         return new RemoteSegments(offset, List.copyOf(all.subList(indexOf(offset), all.size())), kept.entries());
     }
 
-    /** These segments without the records from an offset on. The start is lowered to it if necessary. */
+    /** Returns this list without the records at or above the offset, lowering the start offset if necessary. */
     public RemoteSegments cutAt(long offset) {
         if (offset >= endOffset()) {
             return this;
@@ -139,10 +141,10 @@ public record RemoteSegments(long startOffset, List<RemoteSegment> all, List<Epo
     }
 
     /**
-     * These segments as the first ones of a restored partition. Its leader epochs begin at 0, so its records get that
-     * epoch.
+     * Returns these segments as the initial segments of a restored partition. The new partition starts at leader epoch
+     * 0, so all restored records are assigned that epoch.
      *
-     * @param url the URL of their partition
+     * @param url the URL of the source partition
      */
     public RemoteSegments restoredFrom(String url) {
         return new RemoteSegments(startOffset, all.stream().map(segment -> segment.restoredFrom(url)).toList(),

@@ -8,20 +8,20 @@ import dev.seedlog.log.segment.AbortedTransaction;
 import java.util.List;
 
 /**
- * The object that describes an uploaded segment. A lost manifest can be rebuilt from these.
+ * The metadata object stored alongside each remote segment. A lost manifest can be rebuilt from the segment indexes.
  *
- * @param logStartOffset the {@link PartitionManifest#deletedBelow} at the time of the upload
- * @param chunks at least one, in order
+ * @param logStartOffset the value of {@link PartitionManifest#deletedBelow} at upload time
+ * @param chunks the segment's chunks in offset order; never empty
  * @param epochs the leader epochs of the records
- * @param aborted all aborted transactions that have records in the segment, even if their markers are in a later one
- * @param producers the content of the producer snapshot at the end of the segment; empty if there was none
+ * @param aborted all aborted transactions with records in the segment, even if the abort marker is in a later segment
+ * @param producers the producer snapshot at the segment's end offset, or empty if there was no snapshot
  */
 public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedMs, List<Chunk> chunks,
         List<EpochEntry> epochs, List<AbortedTransaction> aborted, BufferSlice producers) {
     /**
-     * Decodes an object.
+     * Decodes a segment index.
      *
-     * @throws BadObjectException if it is no index of this version
+     * @throws BadObjectException if the bytes are not a valid index in the supported format version
      */
     public static SegmentIndex decode(byte[] bytes) {
         SegmentIndex index = ObjectFormat.INDEX.decode(bytes, in -> new SegmentIndex(SegmentName.read(in),
@@ -63,9 +63,9 @@ public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedM
     }
 
     /**
-     * The entry of a manifest for this segment.
+     * Creates the manifest entry for this segment.
      *
-     * @param encoded this index as an object
+     * @param encoded the encoded form of this index
      */
     public RemoteSegment toSegment(byte[] encoded) {
         return new RemoteSegment(name, name.endOffset(), chunks.stream().mapToLong(Chunk::sizeBytes).sum(),
@@ -73,7 +73,7 @@ public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedM
                 chunks.stream().mapToLong(Chunk::maxTimestampMs).max().orElse(-1), uploadedMs, "");
     }
 
-    /** The number of the first chunk that ends above an offset; the number of chunks if there is none. */
+    /** Returns the index of the first chunk that ends above the offset, or the chunk count if there is none. */
     public int chunkOf(long offset) {
         int number = 0;
         while (number < chunks.size() && chunks.get(number).endOffset() <= offset) {
@@ -82,7 +82,7 @@ public record SegmentIndex(SegmentName name, long logStartOffset, long uploadedM
         return number;
     }
 
-    /** The aborted transactions with records from one offset to before another one. */
+    /** Returns the aborted transactions that overlap {@code [fromOffset, toOffset)}. */
     public List<AbortedTransaction> abortedBetween(long fromOffset, long toOffset) {
         return aborted.stream().filter(each -> each.lastOffset() >= fromOffset && each.firstOffset() < toOffset)
                 .toList();

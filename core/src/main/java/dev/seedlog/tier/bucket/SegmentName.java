@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of an uploaded segment: {@code BASE-END-LASTEPOCH-LEADEREPOCH-ATTEMPT}. The base offset has 20 digits, so a
- * listing is in the order of the log. No name is used twice.
+ * The name of a remote segment: {@code BASE-END-LASTEPOCH-LEADEREPOCH-ATTEMPT}. The base offset is padded to 20 digits,
+ * so that object listings are in offset order. Names are never reused.
  *
- * @param endOffset the offset after its last record
- * @param lastEpoch the leader epoch of that record. A log with the same epoch there has the same records
- * @param leaderEpoch the epoch of the leader that has uploaded it
- * @param attempt a random number
+ * @param endOffset the offset after the segment's last record
+ * @param lastEpoch the leader epoch of the last record. A log with the same epoch at that offset has the same records
+ * @param leaderEpoch the epoch of the leader that uploaded the segment
+ * @param attempt a random number that distinguishes upload attempts
  */
 public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int leaderEpoch, long attempt)
         implements Comparable<SegmentName> {
@@ -27,7 +27,7 @@ public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int le
             Pattern.compile("00\\d{18}-(\\d{1,18})-(\\d{1,9})-(\\d{1,9})-([0-9a-f]{16})\\.(?:log|index|verified)");
     private static final int BASE_DIGITS = 20;
 
-    /** The segment to which a key belongs; null if it is of another kind. */
+    /** Parses the segment name in an object key, or returns null if the key does not belong to a segment. */
     public static @Nullable SegmentName ofKey(String key) {
         String file = key.substring(key.lastIndexOf('/') + 1);
         Matcher parts = FILE.matcher(file);
@@ -37,7 +37,7 @@ public record SegmentName(long baseOffset, long endOffset, int lastEpoch, int le
                         HexFormat.fromHexDigitsToLong(parts.group(4)));
     }
 
-    /** A text that sorts before the names with this base offset, and after those with a lower one. */
+    /** Returns a string that sorts before all names with this base offset, and after all with a lower base offset. */
     static String before(long baseOffset) {
         return String.format(Locale.ROOT, "%020d", baseOffset);
     }

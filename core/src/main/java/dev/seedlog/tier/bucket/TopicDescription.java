@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The facts with which a topic can be created again.
+ * The topic metadata stored in each manifest, so that the topic can be recreated from the object store.
  *
- * @param configs the topic's own settings, and its effective retention
+ * @param configs the topic's configuration overrides and its effective retention settings
  */
 public record TopicDescription(String name, Uuid id, int partitionCount, SortedMap<String, String> configs) {
     static TopicDescription read(WireReader in) {

@@ -1,7 +1,7 @@
 /**
- * The objects of tiered storage: their keys, their formats, and requests that read them and check their checksums. It
- * needs no cluster, so tools and the simulator's oracle use it too. Begin with {@link
- * dev.seedlog.tier.bucket.BucketLayout} and {@link dev.seedlog.tier.bucket.PartitionManifest}.
+ * Defines how tiered storage data is laid out in the object store: object keys, binary formats, and reads that verify
+ * checksums. This package does not need a running cluster, so command-line tools and the simulator's oracle also use
+ * it. Start with {@link dev.seedlog.tier.bucket.BucketLayout} and {@link dev.seedlog.tier.bucket.PartitionManifest}.
  */
 @NullMarked
 package dev.seedlog.tier.bucket;
