@@ -3,7 +3,7 @@ package dev.seedlog.testkit;
 import dev.seedlog.simjvm.agent.Agent;
 import java.util.Objects;
 
-/** The JVM options that a simulation needs. */
+/** Checks that the JVM was started with the Java agent and the options that simulated tests require. */
 final class AgentOptions {
 
     private static final String HASH_OPTIONS = "-XX:+UnlockExperimentalVMOptions -XX:hashCode=2";
@@ -11,7 +11,7 @@ final class AgentOptions {
     private AgentOptions() {
     }
 
-    /** @throws IllegalStateException with the lines to add, if the JVM lacks the options */
+    /** @throws IllegalStateException if the options are missing; the message shows what to add to the build */
     static void require() {
         if (!Agent.hasOptions()) {
             throw new IllegalStateException(advice(

@@ -18,9 +18,10 @@ final class AgronaExport {
     }
 
     /**
-     * Exports the package unless a JVM option has. This must precede the first use of an Agrona buffer.
+     * Exports the package, unless a JVM option already did. Must be called before any Agrona buffer is used.
      *
-     * @throws IllegalStateException with the lines for Maven and Gradle, if this JVM does not allow it
+     * @throws IllegalStateException if this JVM does not allow the export; the message shows the Maven and Gradle
+     *     configuration to add
      */
     static void ensure() {
         Module javaBase = Object.class.getModule();

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The partitions of the members of all groups, as their coordinators have committed them. */
+/** Reconstructs every group's partition assignment by replaying the group coordinators' committed records. */
 final class Assignments {
     private final TopicsImage topics;
     private final Map<String, Map<String, List<TopicPartition>>> groups = new TreeMap<>();
@@ -36,12 +36,12 @@ final class Assignments {
         return groups.keySet();
     }
 
-    /** The partitions of a group's members, by member id. They include those that a member has yet to revoke. */
+    /** Returns the assigned partitions by member id, including partitions that are pending revocation. */
     Map<String, List<TopicPartition>> membersOf(String group) {
         return groups.computeIfAbsent(group, unseen -> new TreeMap<>());
     }
 
-    /** The id of the last member that had each partition, which may have left. */
+    /** Returns the member id of each partition's most recent owner. That member may have left the group. */
     Map<TopicPartition, String> lastOwnersIn(String group) {
         return lastOwners.computeIfAbsent(group, unseen -> new HashMap<>());
     }

@@ -5,7 +5,8 @@ import dev.seedlog.sim.driver.ClusterNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker of a {@link Cluster}. It keeps its id, address and data when it restarts. Each action returns the broker:
+ * A handle for controlling one broker in a test {@link Cluster}. The broker keeps its id, address and data across
+ * restarts. Every action returns this handle, so calls can be chained:
  * {@code Broker killed = cluster.leaderOf("orders", 0).kill()}.
  */
 public final class Broker {
@@ -20,17 +21,17 @@ public final class Broker {
         this.node = node;
     }
 
-    /** Its {@code node.id}. */
+    /** Returns the broker's {@code node.id}. */
     public int id() {
         return node.id();
     }
 
-    /** Whether its process exists. A paused or isolated broker also runs. */
+    /** Returns whether the broker is running. A paused or isolated broker counts as running. */
     public boolean isRunning() {
         return node.isRunning();
     }
 
-    /** Ends the broker at once if it runs, as {@code kill -9} does. Everything that it has written survives. */
+    /** Kills the broker immediately, like {@code kill -9}, if it is running. All data it has written survives. */
     public Broker kill() {
         if (isRunning()) {
             access.run(node::kill);
@@ -38,7 +39,10 @@ public final class Broker {
         return this;
     }
 
-    /** Shuts the broker down cleanly if it runs, and waits for its end. It hands its partitions over first. */
+    /**
+     * Performs a controlled shutdown and waits for the broker to exit. The broker first hands over its partition
+     * leaderships. Does nothing if the broker is not running.
+     */
     public Broker stop() {
         if (isRunning()) {
             access.run(() -> node.resume().stop());
@@ -47,8 +51,9 @@ public final class Broker {
     }
 
     /**
-     * {@linkplain #stop Stops} the broker if it runs, starts it, and waits until it serves clients. No broker can
-     * complete its start until a majority of the brokers run, so without that majority this does not wait.
+     * {@linkplain #stop Stops} the broker if it is running, starts it again, and waits until it serves clients. A
+     * broker cannot finish starting until a majority of the brokers are running, so without a majority this method
+     * returns without waiting.
      */
     public Broker restart() {
         stop();
@@ -61,9 +66,9 @@ public final class Broker {
     }
 
     /**
-     * Freezes the broker until {@link #resume}, as a long garbage collection does. Its connections stay open.
+     * Freezes the broker until {@link #resume} is called, like a long garbage collection pause. Connections stay open.
      *
-     * @throws IllegalStateException if it does not run
+     * @throws IllegalStateException if the broker is not running
      */
     public Broker pause() {
         requireRunning("paused");
@@ -72,9 +77,9 @@ public final class Broker {
     }
 
     /**
-     * Lets a paused broker continue.
+     * Resumes a paused broker.
      *
-     * @throws IllegalStateException if it does not run
+     * @throws IllegalStateException if the broker is not running
      */
     public Broker resume() {
         requireRunning("resumed");
@@ -82,7 +87,7 @@ public final class Broker {
         return this;
     }
 
-    /** Partitions the broker from all other brokers until {@link Cluster#heal}. Clients still reach it. */
+    /** Cuts the broker off from all other brokers until {@link Cluster#heal} is called. Clients can still reach it. */
     public Broker isolate() {
         access.run(node::isolate);
         return this;

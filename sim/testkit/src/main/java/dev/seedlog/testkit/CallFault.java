@@ -9,13 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A random fault of the calls from one process to another, in words and as an action. */
+/**
+ * A random fault that disrupts calls between two application processes, such as a delayed or lost HTTP response. It
+ * consists of a description for the failure report and an action that injects the fault.
+ */
 record CallFault(String words, Runnable action) {
 
     /** Longer than the timeouts that callers commonly have. */
     private static final int MAX_DELAY_MS = 40_000;
 
-    /** Draws a fault that begins now; empty if none of the victims has called or been called yet. */
+    /** Generates a fault that starts now, or returns empty if no victim has made or received a call yet. */
     static Optional<CallFault> draw(SimulatedRun run, List<Supervisor> victims, long deadlineNanos,
             RandomSource random) {
         List<Supervisor> all = run.processes(Supervisor.Role.APPLICATION).toList();

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The connections of a process with other processes. Their protocol is unknown. So a call is the first write after a
- * response, and its response is whatever arrives next.
+ * Tracks the calls that a simulated process makes to other application processes, and the ports it listens on. The test
+ * kit does not know the application protocol. It treats the first write after a response as a new call, and the next
+ * bytes received on that connection as the response.
  */
 final class Calls {
 
@@ -26,7 +27,7 @@ final class Calls {
         this.process = process;
     }
 
-    /** The other processes that it has called in any of its lives. */
+    /** Returns the other processes that this process has called, including before a restart. */
     List<String> callees() {
         return callees.stream().filter(name -> !name.equals(process.name())).toList();
     }
@@ -56,7 +57,7 @@ final class Calls {
         }
     }
 
-    /** Returns false if a fault loses the bytes. */
+    /** Records received bytes, and returns false if an injected fault drops them. */
     boolean onResponse(long connection, HostPort service, byte[] bytes) {
         if (!awaitingResponse.remove(connection)) {
             return true;

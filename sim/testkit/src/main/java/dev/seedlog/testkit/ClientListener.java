@@ -5,12 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The listener at which the application connects, with the matching settings of brokers and clients. It is named after
- * its protocol. The brokers and the kit use other listeners, so that its logins and limits do not hinder them.
+ * Builds the broker and client settings for the listener that the application under test connects to. The listener is
+ * named after its security protocol. Brokers and the test kit connect through other listeners, so that this listener's
+ * authentication and limits do not affect them.
  */
 record ClientListener(Security security) {
 
-    /** The principal of brokers and of the kit, and that of {@link #clientConfig} with SASL. */
+    /** The principal used by brokers and the test kit, and the SASL principal used by {@link #clientConfig}. */
     static final String SUPER_USERS = "User:ANONYMOUS;User:test";
 
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
@@ -20,7 +21,10 @@ record ClientListener(Security security) {
         return security.name();
     }
 
-    /** All listeners of a broker, with this one on a port. The driver sends its requests to the first. */
+    /**
+     * Returns a broker's {@code listeners} value, with the client listener on the given port. The cluster driver sends
+     * its requests to the first listener.
+     */
     String listenersWith(int port) {
         return "INTERNAL://localhost:0," + name() + "://localhost:" + port + ",CONTROLLER://localhost:0";
     }

@@ -41,7 +41,11 @@ import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one life of a process: it fills the journal and the traffic, and announces the process's moments. */
+/**
+ * Observes a simulated process from its start until it exits or crashes. Records the process's requests, polls and log
+ * lines in the {@link Journal}, records its acknowledgements and commits in {@link Traffic}, and notifies the
+ * {@link Supervisor} whenever the process reaches a fault injection point ({@link Moment}).
+ */
 final class ClientWatch implements ProcessObserver {
 
     private static final Level MIN_LEVEL = Boolean.getBoolean("seedlog.debug") ? Level.DEBUG : Level.INFO;
@@ -53,9 +57,9 @@ final class ClientWatch implements ProcessObserver {
     private final Supervisor process;
     private final StaticsWatch.Life statics;
     private final WireTap tap;
-    /** The offsets that it has last asked to commit. Auto-commit repeats them while it is idle. */
+    /** The offsets that the process last tried to commit. Auto-commit repeats them while the consumer is idle. */
     private final Map<Map.Entry<String, TopicPartition>, Long> lastOffsets = new HashMap<>();
-    /** The records of open transactions, by transactional id. Only their commit acknowledges them. */
+    /** The records in open transactions, by transactional id. They count as acknowledged only after the commit. */
     private final Map<String, List<RecordRange>> uncommitted = new HashMap<>();
     private boolean isResponseLost;
 
@@ -192,7 +196,9 @@ final class ClientWatch implements ProcessObserver {
         }
     }
 
-    /** In these types of groups, the member chooses its id and the coordinator the session timeout. */
+    /**
+     * In consumer, share and streams groups, the member chooses its id and the coordinator sets the session timeout.
+     */
     private void onHeartbeat(String type, String groupId, String memberId) {
         run.journal().onJoined(memberId, process.name());
         process.onSessionTimeout(run.sessionTimeoutMs(type, groupId));
@@ -264,7 +270,7 @@ final class ClientWatch implements ProcessObserver {
         }));
     }
 
-    /** Newer versions of a request have only the id. */
+    /** Resolves the topic name, because newer request versions carry only the topic id. */
     private String topicName(String name, Uuid id) {
         TopicImage topic = run.cluster().metadata().topics().topic(id);
         return topic != null ? topic.name() : name.isEmpty() ? id.toString() : name;

@@ -5,55 +5,56 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A Kafka-compatible cluster that a test controls, on real sockets or in the simulator.
+ * A Kafka-compatible cluster controlled by a test, running either on real sockets or in the simulator.
  *
- * <p>Each broker is also a KRaft controller. So leaders are elected, and topics are created, only while a majority of
- * the brokers run and reach each other. A method that waits throws an {@link AssertionError} after a minute.
+ * <p>Every broker is also a KRaft controller. Leader election and topic creation therefore work only while a majority
+ * of the brokers are running and can reach each other. Methods that wait time out after one minute with an
+ * {@link AssertionError}.
  */
 public interface Cluster {
 
     /** The value for a client's {@code bootstrap.servers}. It stays the same when brokers restart. */
     String bootstrapServers();
 
-    /** All brokers in the order of their ids, whether they run or not. */
+    /** Returns all brokers in id order, including brokers that are not running. */
     List<Broker> brokers();
 
     /**
-     * The broker with this {@code node.id}. Ids begin at 1.
+     * Returns the broker with the given {@code node.id}. Ids start at 1.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if there is no such broker
      */
     Broker broker(int id);
 
     /**
-     * The leader of a partition. If the leader was killed or paused, this waits for the next one. An isolated broker
-     * remains the leader until its session expires.
+     * Returns a partition's leader. If the leader was killed or paused, waits for a new leader to be elected. An
+     * isolated broker remains the leader until its broker session expires.
      *
      * @throws IllegalArgumentException if the partition does not exist
      */
     Broker leaderOf(String topic, int partition);
 
-    /** Waits until a running broker coordinates a consumer group, and returns it. The group does not have to exist. */
+    /** Returns a group's coordinator, waiting until a running broker has that role. The group need not exist. */
     Broker coordinatorOf(String group);
 
     /**
-     * Creates a topic, and waits until all its partitions have leaders. It has three replicas, or one on each broker
-     * if there are fewer.
+     * Creates a topic, and waits until all its partitions have leaders. The replication factor is three, or the number
+     * of brokers if the cluster is smaller.
      */
     void createTopic(String name, int partitions);
 
     /**
-     * Creates a topic as {@link #createTopic(String, int)} does, with settings such as {@code cleanup.policy}.
+     * Like {@link #createTopic(String, int)}, with topic settings such as {@code cleanup.policy}.
      *
-     * @throws IllegalArgumentException if topics have no setting of such a name
+     * @throws IllegalArgumentException if a key is not a known topic setting
      */
     void createTopic(String name, int partitions, Map<String, String> configs);
 
     /**
-     * Partitions the network between two sets of brokers, in both directions, until {@link #heal}. Clients still reach
-     * all brokers.
+     * Partitions the network between two sets of brokers, in both directions, until {@link #heal} is called. Clients
+     * can still reach all brokers.
      *
-     * @throws IllegalArgumentException if a side is empty, or a broker is on both sides or of another cluster
+     * @throws IllegalArgumentException if a side is empty, or a broker is on both sides or belongs to another cluster
      */
     void partition(Collection<Broker> side, Collection<Broker> otherSide);
 

@@ -9,12 +9,15 @@ import dev.seedlog.sim.report.Violation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lets Seedlog's own oracle judge a run. A test's verdict means nothing on a cluster that has broken a guarantee. */
+/**
+ * Uses the simulator's oracle to check that the brokers themselves behaved correctly during a run. An application
+ * test's result is meaningless if the cluster violated one of its own guarantees.
+ */
 final class ClusterGuarantees {
 
     private final SimulatedCluster cluster;
 
-    /** Follows a cluster that has not started yet. */
+    /** Starts observing a cluster, which must not have been started yet. */
     ClusterGuarantees(SimulatedCluster cluster) {
         this.cluster = cluster;
         cluster.servers().metadata().whenNewer((before, after) -> allowChoicesOfApplication(after));
@@ -31,7 +34,7 @@ final class ClusterGuarantees {
         }
     }
 
-    /** The failure of a run that has ended: the oracle's first violation, or else that of the test. */
+    /** Returns a finished run's failure: the oracle's first violation if there is one, otherwise the test's failure. */
     Outcome.@Nullable Failure judge(Outcome.@Nullable Failure ofTest) {
         List<Violation> violations = cluster.oracle().violations();
         if (violations.isEmpty()) {

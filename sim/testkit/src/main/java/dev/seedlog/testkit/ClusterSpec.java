@@ -15,19 +15,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The validated description of a user's cluster in either world.
+ * The validated configuration of a test cluster, whether real or simulated.
  *
  * @param brokers the number of brokers
- * @param topics the topics that exist from the start
- * @param partitions the number of partitions of these topics, and of those that clients create without a number
- * @param config the user's settings of all brokers, which win over the kit's defaults
+ * @param topics the topics to create at startup
+ * @param partitions the partition count for these topics, and the default for topics that clients create
+ * @param config the user's broker settings, which override the test kit's defaults
  */
 record ClusterSpec(int brokers, List<String> topics, int partitions, Map<String, String> config) {
 
-    /** All brokers vote, and share the test's heap. */
+    /** The count is limited because every broker is a KRaft voter and uses the test JVM's heap. */
     private static final int MAX_BROKERS = 9;
 
-    /** The settings that give a broker its place in the cluster. */
+    /** The settings for node identity, listeners and directories, which only the test kit may set. */
     static final Set<String> RESERVED = Set.of("node.id", "broker.id", "process.roles", "listeners",
             "advertised.listeners", "listener.security.protocol.map", "inter.broker.listener.name",
             "security.inter.broker.protocol", "controller.listener.names", Topology.STATIC_VOTERS,

@@ -39,8 +39,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All records that the cluster has committed, as a consumer with {@code read_committed} would have read them before any
- * retention or compaction. Reading them takes no virtual time, and works during any fault.
+ * Keeps a copy of every record that the simulated cluster has committed, for use in test assertions. It shows what a
+ * {@code read_committed} consumer would have read before any retention or compaction. Reading the copy takes no virtual
+ * time and works during any fault.
  */
 final class CommittedRecords implements ReplicaWatch.Observer {
 
@@ -106,7 +107,7 @@ final class CommittedRecords implements ReplicaWatch.Observer {
         return deserialize(raw, new StringDeserializer(), new StringDeserializer());
     }
 
-    /** Reads backwards, because the next marker of its producer decides a transactional record. */
+    /** Scans backward, because the producer's next marker determines whether a transactional record is committed. */
     private static Deque<ConsumerRecord<byte[], byte[]>> withoutUncommitted(TreeMap<Long, Stored> log) {
         Deque<ConsumerRecord<byte[], byte[]>> visible = new ArrayDeque<>();
         Map<Long, ReplicaLog.Kind> nextMarkers = new HashMap<>();
@@ -176,7 +177,7 @@ final class CommittedRecords implements ReplicaWatch.Observer {
                 .filter(record -> record.first() >= committed.getOrDefault(record.partition(), 0L)));
     }
 
-    /** The records of the application whose position, key or value passes a test. */
+    /** Returns the records in non-internal topics whose position, key or value matches the predicate. */
     List<RecordRange> find(Predicate<String> test) {
         return metadata.get().topics().byId().values().stream().filter(topic -> !InternalTopics.contains(topic.name()))
                 .flatMap(topic -> of(topic.name()).stream()).map(CommittedRecords::asText)

@@ -16,13 +16,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the in-memory databases of a run behave as a server does.
+ * Makes the in-memory databases in a simulation behave like a separate database server.
  *
- * <p>An embedded engine runs on its caller's thread. A crash would unwind that thread in the middle of the engine, and
- * leave its transaction open. So each connection is a {@link JdbcSession} with a thread in a process that no fault
- * hits. After its client's end, that thread finishes its statement, rolls back and closes the connection.
+ * <p>An embedded database engine runs on the caller's thread. A simulated application crash would unwind that thread in
+ * the middle of engine code and leave the transaction open. Each connection is therefore a {@link JdbcSession} with its
+ * own thread, in a server process that is exempt from fault injection. When the client process exits or crashes, the
+ * session thread finishes the current statement, rolls back, and closes the connection.
  *
- * <p>The process starts with the first connection, so a run without JDBC has no trace of it.
+ * <p>The server process starts on the first connection, so it has no effect on runs that do not use JDBC.
  */
 final class DatabaseServer implements AutoCloseable {
 
@@ -34,7 +35,7 @@ final class DatabaseServer implements AutoCloseable {
     private final SimulatedRun run;
     private final ServerThread acceptor = new ServerThread();
     private final List<JdbcSession> sessions = new ArrayList<>();
-    /** A connection to each created database, which H2 would drop with its last one. */
+    /** One open connection per created database, because H2 drops a database when its last connection closes. */
     private final List<Connection> created = new ArrayList<>();
     private final Set<String> clients = new HashSet<>();
     private final Set<String> clientsOfOtherDatabases = new TreeSet<>();
@@ -56,7 +57,9 @@ final class DatabaseServer implements AutoCloseable {
         return url;
     }
 
-    /** The driver runs this, so the threads and hooks that H2 starts once in a JVM belong to no process. */
+    /**
+     * Runs on the simulation's driver thread, so that H2's JVM-wide threads and hooks belong to no simulated process.
+     */
     private String createEmpty() {
         String url = URL_PREFIX + (created.size() + 1);
         try {
@@ -69,7 +72,7 @@ final class DatabaseServer implements AutoCloseable {
         return url;
     }
 
-    /** Returns the connection that a process gets in place of its driver's. */
+    /** Returns the connection to give to the process in place of the JDBC driver's connection. */
     Connection accept(Supervisor client, Connection connection) {
         if (client.role() == Role.DATABASE || isWrapper(connection)) {
             return connection;
@@ -91,7 +94,10 @@ final class DatabaseServer implements AutoCloseable {
         return JdbcProxy.of(session, connection);
     }
 
-    /** Whether a pool has wrapped the connection of a session. A lazy proxy would connect if it were asked. */
+    /**
+     * Returns whether this is a connection pool's wrapper around a session. Dynamic proxies are not queried, because
+     * that would make a lazy proxy connect.
+     */
     private static boolean isWrapper(Connection connection) {
         try {
             return Proxy.isProxyClass(connection.getClass()) || connection.isWrapperFor(JdbcSession.class);
@@ -100,7 +106,10 @@ final class DatabaseServer implements AutoCloseable {
         }
     }
 
-    /** Returns the URL. An engine with files belongs to its process, but its static fields would survive a crash. */
+    /**
+     * Returns the database URL, and rejects databases that are not in memory. A file-based engine is part of the
+     * application process, but its static fields would survive a simulated crash.
+     */
     private static @Nullable String requireInMemory(Connection connection) {
         try {
             // A mock has no metadata.
@@ -116,14 +125,17 @@ final class DatabaseServer implements AutoCloseable {
         }
     }
 
-    /** The kit cannot know whether another database stands for a server, or is a part of its process. */
+    /**
+     * Warns about databases that the test kit did not create. The test kit cannot tell whether such a database
+     * represents an external server or is part of the application process.
+     */
     List<String> warnings() {
         return clientsOfOtherDatabases.stream().map(name -> "Process " + name + " opens a database that"
                 + " Simulation.database has not created. The kit erases it neither at a crash nor after the run, so"
                 + " the verdict is wrong if it is in memory in production too.").toList();
     }
 
-    /** Whether a process has connected in any of its lives. */
+    /** Returns whether the process has ever connected, including before a restart. */
     boolean isUsedBy(Supervisor process) {
         return clients.contains(process.name());
     }
@@ -132,12 +144,12 @@ final class DatabaseServer implements AutoCloseable {
         sessions.stream().filter(session -> session.client() == client).forEach(JdbcSession::disconnect);
     }
 
-    /** Ends all sessions, because a database of the test may outlive the run, and drops the created databases. */
+    /** Closes all sessions, because the test's own databases may outlive the run, and drops the created databases. */
     @Override
     public void close() {
         sessions.forEach(JdbcSession::disconnect);
         acceptor.drain();
-        // A session may wait for the lock of a later one.
+        // Repeat, because a session may be waiting for a lock that a later session holds.
         for (int before = Integer.MAX_VALUE; sessions.size() < before;) {
             before = sessions.size();
             List.copyOf(sessions).forEach(session -> session.thread().drain());

@@ -3,7 +3,10 @@ package dev.seedlog.testkit;
 import dev.seedlog.base.Nanos;
 import java.util.List;
 
-/** Stops and starts processes as an orchestrator does each day: with SIGTERM, and with SIGKILL after a grace period. */
+/**
+ * Simulates routine deployment operations on application processes: rolling restarts, scaling in and scaling out. Like
+ * an orchestrator, it stops a process with SIGTERM, followed by SIGKILL after a grace period.
+ */
 final class Deployments {
 
     /** Kubernetes' default of {@code terminationGracePeriodSeconds}. */
@@ -23,12 +26,12 @@ final class Deployments {
         restart(processes.get(0), POLL_NANOS, rest);
     }
 
-    /** Runs one instance less for a time. */
+    /** Stops an instance for the given duration. */
     void scaleIn(Supervisor process, long nanos) {
         restart(process, nanos, () -> {});
     }
 
-    /** Runs one more instance for a time, on a new machine. */
+    /** Runs an additional instance on a new host for the given duration. */
     void scaleOut(Supervisor process, String name, long nanos) {
         if (!process.hasFinished()) {
             Supervisor extra = process.startCopy(name);
@@ -65,7 +68,7 @@ final class Deployments {
         }
     }
 
-    /** The period of faults lasts until the last step. */
+    /** Schedules a step, and extends the fault injection period to include it. */
     private void after(long nanos, Runnable step) {
         run.onFault(nanos);
         run.world().in(nanos, step);

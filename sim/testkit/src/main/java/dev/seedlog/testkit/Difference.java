@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds and words the first difference between two runs of one seed. */
+/** Helps diagnose nondeterminism by describing the first difference between two runs of the same seed. */
 final class Difference {
 
     private static final int CONTEXT_CHARACTERS = 70;

@@ -11,7 +11,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Implements {@link Cluster} on the driver of either world, and rejects bad arguments before the driver waits. */
+/**
+ * Implements {@link Cluster} on top of a real or simulated {@link ClusterDriver}. Arguments are validated first, so
+ * that a mistake fails immediately instead of causing a timeout.
+ */
 abstract class DrivenCluster implements Cluster {
 
     private final ClusterDriver driver;

@@ -2,7 +2,7 @@ package dev.seedlog.testkit;
 
 import java.util.function.Supplier;
 
-/** Runs actions on the thread that may use a cluster's driver, and waits for them. */
+/** Runs an action on the thread that is allowed to control the test cluster, and waits for the action to finish. */
 interface DriverAccess {
 
     /** For a real cluster, which the test's own thread drives. */

@@ -9,18 +9,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The cluster that an {@link EmbeddedSeedlog} describes, with its own attributes or with Spring's.
+ * The cluster options parsed from an {@link EmbeddedSeedlog} annotation, including its Spring-compatible attributes.
  *
- * @param ports the clients' port of the first brokers; 0 stands for a free one
+ * @param ports the client ports in broker order, possibly fewer than there are brokers; 0 selects a free port
  */
 record EmbeddedOptions(ClusterSpec spec, Security security, List<Integer> ports) {
     private static final Pattern FIRST_PORT = Pattern.compile("\\s*listeners\\s*=[^,]*:(\\d+)");
 
     /**
-     * Reads an annotation.
+     * Parses an annotation.
      *
-     * @param placeholders resolves those in topics and settings
-     * @throws IllegalArgumentException for a bad count, an unknown setting or an invalid value
+     * @param placeholders resolves property placeholders in topic names and settings
+     * @throws IllegalArgumentException for an invalid count, an unknown setting or an invalid value
      */
     static EmbeddedOptions of(EmbeddedSeedlog annotation, UnaryOperator<String> placeholders) {
         int brokers = annotation.count() == 1 ? annotation.brokers() : annotation.count();

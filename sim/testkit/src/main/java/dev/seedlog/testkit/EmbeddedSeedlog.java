@@ -9,17 +9,20 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Starts a {@link SeedlogCluster} before the tests of a JUnit Jupiter class, and closes it after them. Tests,
- * constructors and lifecycle methods receive it as a parameter of the type {@code SeedlogCluster} or {@link Cluster}.
+ * Starts a {@link SeedlogCluster} before the tests in a JUnit Jupiter class, and closes it afterward. Test methods,
+ * constructors and lifecycle methods can receive the cluster as a parameter of type {@code SeedlogCluster} or
+ * {@link Cluster}.
  *
- * <p>Each test class has its own cluster. A {@code @Nested} class shares that of its enclosing class, unless it has
- * this annotation itself. Topics and records remain from test to test, but faults do not: after each test the network
- * is healed, and all brokers run again.
+ * <p>Each test class has its own cluster. A {@code @Nested} class shares the enclosing class's cluster, unless the
+ * nested class is annotated too. Topics and records persist between tests, but faults do not: after each test, network
+ * partitions are healed and stopped or paused brokers are brought back.
  *
- * <p>It replaces Spring's {@code @EmbeddedKafka}, and has its attributes. In a Spring test, the cluster belongs to the
- * application context: classes that share the context share the cluster, and {@code @DirtiesContext} replaces both. The
- * cluster is a bean, also as an {@code EmbeddedKafkaBroker}. It sets {@code spring.embedded.kafka.brokers}, {@code
- * spring.kafka.bootstrap-servers} and the security properties. Topics and settings may have placeholders.
+ * <p>This annotation replaces Spring's {@code @EmbeddedKafka} and uses the same attribute names. In a Spring test, the
+ * cluster belongs to the application context: test classes that share a context share the cluster, and
+ * {@code @DirtiesContext} replaces both. The cluster is available as a bean, and also through an
+ * {@code EmbeddedKafkaBroker} bean. The test kit sets {@code spring.embedded.kafka.brokers},
+ * {@code spring.kafka.bootstrap-servers} and the security properties. Topic names and settings may contain property
+ * placeholders.
  */
 @Documented
 @Inherited
@@ -28,36 +31,37 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EmbeddedSeedlogExtension.class)
 public @interface EmbeddedSeedlog {
 
-    /** The number of brokers, from 1 to 9. A cluster needs three to survive the failure of one. */
+    /** The number of brokers, from 1 to 9. At least three are needed to tolerate a broker failure. */
     int brokers() default 1;
 
-    /** The topics that exist from the start. */
+    /** The topics to create at startup. */
     String[] topics() default {};
 
-    /** The number of partitions of the {@link #topics} and of auto-created topics. */
+    /** The partition count for the {@link #topics} and for auto-created topics. */
     int partitions() default 2;
 
-    /** Settings of all brokers as {@code name=value}, by Kafka's names. An unknown name is an error. */
+    /** Kafka settings to apply to every broker, as {@code name=value}. An unknown name is an error. */
     String[] config() default {};
 
-    /** Requires TLS, a login or both of clients. */
+    /** The security protocol, which determines whether clients must use TLS, SASL authentication or both. */
     Security security() default Security.PLAINTEXT;
 
-    /** The port at which clients reach each broker. Without any, or with 0, a free one is taken. */
+    /** The client port for each broker. A free port is chosen if the entry is missing or 0. */
     int[] ports() default {};
 
     /** Spring's name for {@link #brokers}. */
     int count() default 1;
 
     /**
-     * Spring's name for {@link #config}. The kit places the brokers, so it skips their ids, directories and listeners
-     * here. A single broker takes the port of the first of {@code listeners}.
+     * Spring's name for {@link #config}. Broker ids, directories and listeners in this attribute are ignored, because
+     * the test kit assigns them. As an exception, a single-broker cluster uses the port of the first entry in
+     * {@code listeners}.
      */
     String[] brokerProperties() default {};
 
-    /** A further property of a Spring test that gets the bootstrap servers. */
+    /** The name of an additional Spring property to set to the bootstrap servers. */
     String bootstrapServersProperty() default "";
 
-    /** Whether a broker hands over its partitions when it is {@linkplain Broker#stop stopped}. */
+    /** Whether a broker hands over its partition leaderships when it is {@linkplain Broker#stop stopped}. */
     boolean controlledShutdown() default true;
 }

@@ -95,7 +95,7 @@ final class EmbeddedSeedlogExtension implements BeforeAllCallback, BeforeEachCal
         context.getStore(NAMESPACE).put(action, action);
     }
 
-    /** A value that its store closes. JUnit before 5.13 does not close an {@link AutoCloseable}. */
+    /** An action that JUnit's extension store runs on close. JUnit before 5.13 ignores {@link AutoCloseable}. */
     @SuppressWarnings("deprecation")
     private interface Cleanup extends AutoCloseable, Store.CloseableResource {
 

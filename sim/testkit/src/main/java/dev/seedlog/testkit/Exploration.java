@@ -15,15 +15,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the runs of a test, one after the other: its seeds, repetitions of some, and after a failure the runs that
- * shrink it and the one that records its page.
+ * Decides which run of a simulated test to execute next. Each seed runs once, and a sample of the seeds runs a second
+ * time to check determinism. After a failure, additional runs shrink the failure by removing faults that are not needed
+ * to reproduce it. A final run records the events for the timeline viewer.
  */
 final class Exploration {
 
     private static final int REPEAT_INTERVAL = 20;
     private static final int MAX_SHRINK_RUNS = 40;
 
-    /** The purpose of the next run, with the end of its name. */
+    /** The purpose of the next run, with the suffix for the run's display name. */
     private enum State {
         EXPLORING(""), REPEATING(", repeated"), SHRINKING(", with fewer faults"), RECORDING(", report"), DONE("");
 
@@ -42,7 +43,7 @@ final class Exploration {
     private final Set<String> warnings = new HashSet<>();
     private State state = State.EXPLORING;
     private FaultPlan next;
-    /** The run that the next one repeats or shrinks. */
+    /** The outcome that the next run tries to reproduce or shrink. */
     @LateInit
     private Outcome reference;
     private DeltaDebugging<Integer> search = new DeltaDebugging<>(List.of());

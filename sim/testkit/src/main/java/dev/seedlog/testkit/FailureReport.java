@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Words the failure of a test, and writes its log and its page.
+ * Builds the failure message for a simulated test, and writes the log file and the timeline viewer's HTML file.
  *
  * @param testName the name of the test
- * @param repetition says how to repeat a plan
+ * @param repetition returns the instructions for reproducing a fault plan
  */
 record FailureReport(String testName, Function<FaultPlan, String> repetition) {
 
@@ -104,7 +104,7 @@ record FailureReport(String testName, Function<FaultPlan, String> repetition) {
                 + "\n  repeat: " + repetition.apply(outcome.plan()) + "  # on " + Agent.jdk();
     }
 
-    /** Writes all events and log lines, and returns the line that says where. */
+    /** Writes all events and log lines to a file, and returns a report line with the file's path. */
     String writeLog(Outcome outcome) {
         return "\n  log:    " + writeLog(outcome, ".log");
     }

@@ -6,13 +6,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that decides one run of a test: a seed, and which of the faults that it draws are injected. */
+/**
+ * Identifies one reproducible run of a simulated test. A plan consists of a seed, from which the random faults are
+ * generated, and the subset of those faults to inject.
+ */
 public final class FaultPlan {
 
     private final long seed;
     /** The numbers of the injected faults, from 1; null for all. */
     private final @Nullable List<Integer> kept;
-    /** Only a run tells how many faults the test draws. jqwik reads this to shrink the plan. */
+    /** The number of generated faults, which is known only after a run. jqwik uses it to shrink the plan. */
     private volatile int drawnCount;
 
     private FaultPlan(long seed, @Nullable List<Integer> kept) {
@@ -20,12 +23,12 @@ public final class FaultPlan {
         this.kept = kept;
     }
 
-    /** A seed with all of its faults. */
+    /** Returns a plan that injects all faults generated from the seed. */
     public static FaultPlan of(long seed) {
         return new FaultPlan(seed, null);
     }
 
-    /** The same seed with only the faults that have these numbers in a report. */
+    /** Returns a plan with the same seed that injects only the given faults, numbered as in the failure report. */
     public FaultPlan only(List<Integer> numbers) {
         return new FaultPlan(seed, List.copyOf(numbers));
     }
@@ -38,7 +41,7 @@ public final class FaultPlan {
         return kept != null;
     }
 
-    /** Notes that a run has drawn a fault, and returns whether to inject it. */
+    /** Records that a run has generated a fault, and returns whether to inject it. */
     boolean admits(int number) {
         drawnCount = Math.max(drawnCount, number);
         return kept == null || kept.contains(number);

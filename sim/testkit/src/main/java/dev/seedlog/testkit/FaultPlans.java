@@ -24,7 +24,7 @@ public final class FaultPlans implements ArbitrarySupplier<FaultPlan> {
         return Arbitraries.fromGenerator(random -> new Generated(FaultPlan.of(random.nextInt(Integer.MAX_VALUE))));
     }
 
-    /** A plan shrinks by losing faults. Its seed stays, because a smaller one is no simpler. */
+    /** Shrinks a plan by removing faults. The seed is kept, because a smaller seed does not give a simpler run. */
     private record Generated(FaultPlan value) implements Shrinkable<FaultPlan> {
 
         @Override

@@ -13,11 +13,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that produces the input of a test. It writes each record exactly once and in order, whatever fails.
+ * A simulated producer process that supplies a test's input records. It writes each record exactly once and in order,
+ * regardless of injected faults.
  *
- * @param run its run
- * @param records the records
- * @param gapNanos the time between two records
+ * @param run the run that the process belongs to
+ * @param records the records to produce
+ * @param gapNanos the delay between consecutive records
  */
 record Feed(SimulatedRun run, List<ProducerRecord<byte[], byte[]>> records, long gapNanos) {
 
@@ -45,10 +46,11 @@ record Feed(SimulatedRun run, List<ProducerRecord<byte[], byte[]>> records, long
                 "delivery.timeout.ms", Integer.MAX_VALUE, "max.block.ms", Integer.MAX_VALUE, "metric.reporters", "",
                 "enable.metrics.push", false);
         List<Future<?>> results = new ArrayList<>();
-        // The end of the process closes the producer. A finally block of the kit would also run after the test.
+        // The producer is closed when the process exits. A finally block in test kit code would also run after the test
+        // has ended.
         var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
         for (ProducerRecord<byte[], byte[]> record : records) {
-            // The producer would put a small test's records without keys into one partition.
+            // Spread keyless records explicitly: in a small test, the producer would send them all to one partition.
             results.add(producer.send(record.key() != null || record.partition() != null ? record
                     : new ProducerRecord<>(record.topic(),
                             results.size() % producer.partitionsFor(record.topic()).size(),

@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Selects the events that explain a failure, so that they fit on a screen: faults and rebalances, the last steps of a
- * process before each fault, the first error, and the way of the first record that the failure names.
+ * Selects about one screenful of events to explain a test failure. The selection includes faults and rebalances, a
+ * process's last steps before each fault, the first logged error, and the history of the first record mentioned in the
+ * failure message.
  */
 final class Highlights {
 
@@ -32,7 +33,7 @@ final class Highlights {
     private static final int MAX_CONTEXT = 9;
     private static final int STEPS_BEFORE = 3;
 
-    /** A word of the failure, with the records that have it as their position, or in their key or value. */
+    /** An identifier from the failure message, and the records whose position, key or value contains it. */
     private record Clue(String id, List<RecordRange> records) {
 
         boolean isPosition() {
@@ -70,7 +71,10 @@ final class Highlights {
         return ID.matcher(text).results().map(MatchResult::group).filter(id -> !NUMBER.matcher(id).matches());
     }
 
-    /** All positions of a line, and its first other word or both sides of a comparison. Rare words are preferred. */
+    /**
+     * Returns all record positions in a message line, plus the first other identifier (or two, for a comparison).
+     * Identifiers that occur in few events are preferred.
+     */
     private List<Clue> cluesIn(String line, CommittedRecords records) {
         List<Clue> all = ids(line).distinct().limit(MAX_IDS)
                 .map(id -> new Clue(id, records.find(text -> text.contains(id) && ids(text).anyMatch(id::equals))))
@@ -81,7 +85,7 @@ final class Highlights {
                 .toList();
     }
 
-    /** The wanted entries. A long history keeps only the first and the last of equal lines, as of retries. */
+    /** Returns the matching entries. If there are many, keeps only the first and last of each repeated line. */
     private List<Integer> history(Predicate<Entry> isWanted) {
         List<Integer> all = indexes(isWanted);
         if (all.size() <= MAX_FOCUSED) {

@@ -18,11 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command line of a process that forgets everything when it ends. Each of its lives has static fields and system
- * properties of its own, because it loads the application and its libraries again.
+ * Describes how to launch a simulated process from a main class, like a {@code java} command line. The application and
+ * its libraries are reloaded on every start, so static fields and system properties are reset by a crash, as they would
+ * be in a real JVM.
  *
- * <p>The test shares with it only the JDK, Kafka's clients and Streams, JDBC drivers, logging, and the types that it
- * {@linkplain #share names}. Any other static field that the test reads is the test's own copy.
+ * <p>The process shares only the following with the test: the JDK, the Kafka clients, Kafka Streams, JDBC drivers,
+ * logging libraries, and the types passed to {@link #share}. For any other class, the test and the process see separate
+ * copies of the static fields.
  */
 public final class JavaCommand {
     private final Class<?> mainClass;
@@ -38,30 +40,31 @@ public final class JavaCommand {
     }
 
     /**
-     * Runs a class with these arguments.
+     * Creates a command that runs the main class with the given arguments.
      *
-     * @throws IllegalArgumentException if it has no {@code static void main(String[])}
+     * @throws IllegalArgumentException if the class has no {@code static void main(String[])}
      */
     public static JavaCommand of(Class<?> mainClass, String... arguments) {
         mainOf(mainClass);
         return new JavaCommand(mainClass, List.of(arguments));
     }
 
-    /** Sets a system property, as {@code -Dname=value} does. The others are copies of the test's. */
+    /** Sets a system property, like {@code -Dname=value}. All other properties are copied from the test. */
     public JavaCommand property(String name, String value) {
         properties.put(name, Objects.requireNonNull(value, name));
         return this;
     }
 
-    /** Sets an environment variable. The others are the test's. */
+    /** Sets an environment variable. All other variables are inherited from the test. */
     public JavaCommand environment(String name, String value) {
         environment.put(name, Objects.requireNonNull(value, name));
         return this;
     }
 
     /**
-     * Shares types with the test, such as a fake, with their nested types and supertypes. Their static fields survive a
-     * crash. The process can use only their public members, whose signatures must have only shared types.
+     * Shares types, such as a fake service, between the process and the test. Nested types and supertypes are shared
+     * too. Static fields in shared types survive a crash. The process can use only the public members of these types,
+     * and the member signatures must refer only to shared types.
      *
      * @throws IllegalArgumentException if a type is not public, or encloses the main class
      */
@@ -91,15 +94,16 @@ public final class JavaCommand {
     }
 
     /**
-     * Shares all jars with the test, so that each life loads only the classes in directories. A large framework then
-     * starts several times as fast. The run fails if a library uses static threads.
+     * Shares all JAR files with the test, so that each process start reloads only the classes in class path
+     * directories. This makes a large framework start several times faster. The run fails if a library keeps threads in
+     * static state.
      */
     public JavaCommand shareLibraries() {
         sharesLibraries = true;
         return this;
     }
 
-    /** The code of each life. Later changes of this command do not affect it. */
+    /** Returns the code to run on each process start. Later changes to this command do not affect the result. */
     SimulatedJvm.Main toMain(StaticsWatch statics) {
         Set<String> shared = Set.copyOf(sharedTypes);
         boolean isQuick = sharesLibraries;

@@ -16,8 +16,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for a driver's connection, or for an object that leads back to it. Calls that would reach a server go through
- * the {@link JdbcSession}. The others, such as those for parameters and columns, run on the caller's thread.
+ * Intercepts calls to a JDBC connection and to the statements, result sets and metadata obtained from it. Calls that
+ * would normally reach a database server go through the {@link JdbcSession}. Other calls, such as setting parameters
+ * and reading columns, run on the caller's thread.
  */
 final class JdbcProxy implements InvocationHandler {
 

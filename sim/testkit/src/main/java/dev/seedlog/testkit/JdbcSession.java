@@ -16,7 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of a process to the {@link DatabaseServer}. Its statements take time, and meet the process's faults. */
+/**
+ * One connection from a simulated process to the {@link DatabaseServer}. The session adds network latency to each
+ * statement, and provides fault injection points around statements and commits.
+ */
 final class JdbcSession {
 
     static final String COMMIT = "commit";
@@ -24,7 +27,7 @@ final class JdbcSession {
 
     private static final long ONE_WAY_NANOS = Nanos.ofMillis(1) / 2;
     private static final String AFTER_COMMENTS = "(?is)(?:\\s|/\\*.*?\\*/|--[^\\n]*)*+";
-    /** Queries and settings of the session, unless a change is nested in them or follows them. */
+    /** Matches queries and session commands, unless they contain or are followed by a statement that modifies data. */
     private static final Pattern READ = Pattern.compile(AFTER_COMMENTS
             + "(select|with|values|show|explain|set|use|begin|start|savepoint|release|rollback)\\b"
             + "(?!.*[();]\\s*(insert|update|merge|delete)\\b)");
@@ -97,7 +100,7 @@ final class JdbcSession {
         return result;
     }
 
-    /** Runs a method of the driver on the server. */
+    /** Runs a JDBC driver method on the server thread. */
     @Nullable Object call(Callable<@Nullable Object> method) throws SQLException {
         requireUsable();
         return thread.<@Nullable Object>call(method);
@@ -128,7 +131,7 @@ final class JdbcSession {
         }
     }
 
-    /** JDBC leaves it to the driver whether a close commits. */
+    /** Rolls back explicitly, because JDBC lets the driver decide whether closing a connection commits. */
     private void rollBackAndClose() {
         try (connection) {
             if (!connection.isClosed() && !connection.getAutoCommit()) {

@@ -14,7 +14,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The events of a run as the author of an application sees them. The oldest are dropped. */
+/**
+ * Records the events of a simulated run from the application developer's point of view, for use in failure reports.
+ * When the journal is full, the oldest events are dropped.
+ */
 final class Journal {
 
     private static final int MAX_ENTRIES = 100_000;
@@ -33,7 +36,7 @@ final class Journal {
         TURNING_POINT
     }
 
-    /** An event, with the records or the request that it concerns. Its text is only made for a report. */
+    /** An event and the records or request that it concerns. The text is built lazily, when a report needs it. */
     record Entry(long nanos, String source, Kind kind, Supplier<String> text, @Nullable RecordRange records,
             byte @Nullable [] request) {
 
@@ -70,14 +73,14 @@ final class Journal {
         }
     }
 
-    /** Adds a request. The first ones of a run keep their bytes, for a {@link Difference}. */
+    /** Adds a request. Request bytes are retained for {@link Difference} until the run reaches a size limit. */
     void addRequest(String process, String text, byte[] bytes) {
         requestBytes += bytes.length;
         add(new Entry(nowNanos.getAsLong(), process, Kind.REQUEST, () -> text, null,
                 requestBytes <= MAX_REQUEST_BYTES ? bytes : null));
     }
 
-    /** Adds an event of a broker or a machine. */
+    /** Adds a broker or host event. */
     void add(TimedEvent timed, Kind kind) {
         add(new Entry(timed.nanos(), timed.node(), kind, () -> memberNames.apply(timed.textWithSubject()), null, null));
     }

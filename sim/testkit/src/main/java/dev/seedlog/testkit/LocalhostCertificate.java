@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate of all embedded brokers in this JVM, in PEM. It is generated once, because keytool needs a second.
+ * The PEM-encoded TLS certificate shared by all embedded brokers in this JVM. It is generated only once, because
+ * running keytool takes about a second.
  *
  * @param key the private key
- * @param chain the certificate, followed by that of its authority
- * @param authority the certificate that clients trust
+ * @param chain the broker certificate, followed by the CA certificate
+ * @param authority the CA certificate that clients trust
  */
 record LocalhostCertificate(String key, String chain, String authority) {
 

@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one run.
+ * The result of one run of a simulated test.
  *
- * @param plan its plan
- * @param failure the reason why it failed; null if it passed
- * @param endNanos the virtual time of its end
- * @param hash the hash of its trace, which has all bytes and times
- * @param faults the random faults that were injected, in words
- * @param journal its events
- * @param diagnosis the findings of the kit itself
- * @param failedAssumption the exception that has skipped the rest of the run
+ * @param plan the fault plan that was run
+ * @param failure the reason why the run failed, or null if it passed
+ * @param endNanos the virtual time at which the run ended
+ * @param hash the hash of the run's trace, which covers all bytes sent and their timing
+ * @param faults descriptions of the injected random faults
+ * @param journal the recorded events
+ * @param diagnosis the problems that the test kit itself detected
+ * @param failedAssumption the assumption failure that aborted the run, or null
  */
 record Outcome(FaultPlan plan, @Nullable Failure failure, long endNanos, long hash, List<String> faults,
         Journal journal, Diagnosis diagnosis, @Nullable RuntimeException failedAssumption) {
@@ -22,9 +22,9 @@ record Outcome(FaultPlan plan, @Nullable Failure failure, long endNanos, long ha
     /**
      * The reason why a run failed.
      *
-     * @param text the reason in words
-     * @param thrown the exception that shows where
-     * @param isShrinkable whether faults may be the cause, and further runs are cheap
+     * @param text the failure message
+     * @param thrown the exception whose stack trace locates the failure, or null
+     * @param isShrinkable whether injected faults may be the cause and additional runs are cheap
      */
     record Failure(String text, @Nullable Throwable thrown, boolean isShrinkable) {
 
@@ -35,10 +35,10 @@ record Outcome(FaultPlan plan, @Nullable Failure failure, long endNanos, long ha
     }
 
     /**
-     * The findings of the kit at the end of a run.
+     * The problems that the test kit detected at the end of a run.
      *
-     * @param stalls lines about the groups that are behind, if the run has failed
-     * @param warnings the reasons why its verdict may be wrong
+     * @param stalls report lines about lagging consumer groups, if the run failed
+     * @param warnings reasons why the test result may be unreliable
      */
     record Diagnosis(List<String> stalls, List<String> warnings) {
     }

@@ -14,15 +14,16 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks of an application that reads one topic and writes another. Each throws an {@link AssertionError} that names
- * the first wrong record, as {@code topic-partition@offset}.
+ * Assertions for an application that consumes from one topic and produces to another. A failed assertion throws an
+ * {@link AssertionError} that identifies the first offending record as {@code topic-partition@offset}.
  *
  * <pre>{@code
  * sim.awaitConsumed("shipping", "orders");
  * sim.assertPipeline("orders", "shipments").losesNothing().duplicatesNothing().keepsKeyOrder();
  * }</pre>
  *
- * <p>An output belongs to the input with the same id. By default, the id of a record is its value.
+ * <p>Each output record is matched to the input record with the same id. By default, a record's id is its value; use
+ * {@link #matchedBy} to change that.
  */
 public final class PipelineAssert {
 
@@ -52,15 +53,16 @@ public final class PipelineAssert {
     }
 
     /**
-     * Sets the ids of inputs and outputs, whose keys and values are read as UTF-8. Each input needs an id of its own.
-     * A record with the id null is ignored, such as an input that the application filters out.
+     * Sets the functions that extract ids from input and output records. Keys and values are decoded as UTF-8. Every
+     * input record must have a unique id. Return null to ignore a record, such as an input that the application filters
+     * out.
      */
     public PipelineAssert matchedBy(Function<ConsumerRecord<String, String>, @Nullable Object> ofInput,
             Function<ConsumerRecord<String, String>, @Nullable Object> ofOutput) {
         return matchedByBytes(ofText(ofInput), ofText(ofOutput));
     }
 
-    /** Sets the ids as {@link #matchedBy} does, for binary formats. Ids are compared with {@code equals}. */
+    /** Like {@link #matchedBy}, but for binary formats. Ids are compared with {@code equals}. */
     public PipelineAssert matchedByBytes(Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> ofInput,
             Function<ConsumerRecord<byte[], byte[]>, @Nullable Object> ofOutput) {
         inputId = ofInput;
@@ -73,7 +75,7 @@ public final class PipelineAssert {
         return raw -> id.apply(CommittedRecords.asText(raw));
     }
 
-    /** Checks that every input has an output. This waits for missing ones for ten minutes of virtual time. */
+    /** Asserts that every input record has an output record, waiting up to ten minutes of virtual time. */
     public PipelineAssert losesNothing() {
         run.await(SimulatedRun.TIMEOUT, () -> {
             List<Match> lost = matches().filter(match -> match.outputs.isEmpty()).toList();
@@ -84,7 +86,10 @@ public final class PipelineAssert {
         return this;
     }
 
-    /** Checks that no input has two outputs. Call {@link Simulation#awaitConsumed} first, or one may still follow. */
+    /**
+     * Asserts that no input record has more than one output record. Call {@link Simulation#awaitConsumed} first,
+     * because a duplicate could otherwise be produced after this check.
+     */
     public PipelineAssert duplicatesNothing() {
         if (matches().allMatch(match -> match.outputs.isEmpty())) {
             throw new AssertionError("No input of " + inputTopic + " has an output in " + outputTopic + ".");
@@ -97,8 +102,8 @@ public final class PipelineAssert {
     }
 
     /**
-     * Checks that the inputs with one key have their first outputs in one partition, and in their own order. Inputs
-     * without a key have no order.
+     * Asserts that input records with the same key and input partition produce their outputs in the same order, in a
+     * single output partition. Only the first output for each input is considered. Inputs without a key are ignored.
      */
     public PipelineAssert keepsKeyOrder() {
         Map<Map.Entry<String, TopicPartition>, Match> latest = new HashMap<>();
@@ -119,8 +124,9 @@ public final class PipelineAssert {
     }
 
     /**
-     * Checks that a group never asked to commit an input before an output of it was acknowledged. A crash at that
-     * moment would lose the input, so this finds the bug without the crash. Offsets in transactions are not judged.
+     * Asserts that the group never tried to commit an input record's offset before a matching output record was
+     * acknowledged. A crash at that point would lose the record, so this assertion finds the bug even if no crash
+     * occurs. Offsets committed in transactions are not checked.
      */
     public PipelineAssert commitsAfterOutput(String group) {
         Traffic traffic = run.traffic();

@@ -23,12 +23,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Draws the faults of a period, and schedules those that the plan keeps. The draws depend only on the seed, so a fault
- * stays the same when others are removed.
+ * Generates the random faults for a call to {@link Simulation#injectFaults}, and schedules the faults that the
+ * {@link FaultPlan} selects. The random choices depend only on the seed, so removing one fault during shrinking does
+ * not change the other faults.
  */
 final class RandomFaults {
 
-    /** The faults of brokers that a client notices. Each seed has about a third of these kinds (swarm testing). */
+    /** The broker faults that clients can observe. Each seed enables about a third of these kinds (swarm testing). */
     private static final List<FaultKind> OF_BROKERS = List.of(FaultKind.KILL, FaultKind.POWER_CUT,
             FaultKind.CLEAN_RESTART, FaultKind.PAUSE);
     private static final List<FaultKind> OF_LINKS = List.of(FaultKind.PARTITION, FaultKind.ONE_WAY_PARTITION,
@@ -40,7 +41,7 @@ final class RandomFaults {
     private static final int LONG_OUTAGE_MS = 130_000;
     private static final int LONG_OUTAGE_ODDS = 8;
 
-    /** A fault in words, and the action that schedules it. */
+    /** A generated fault's description, and the action that schedules the fault. */
     private record Drawn(long atNanos, Supplier<String> words, Runnable schedule) {
 
         Drawn(long atNanos, String words, Runnable schedule) {
@@ -59,7 +60,7 @@ final class RandomFaults {
         this.plan = plan;
     }
 
-    /** The faults so far, with the numbers by which a plan keeps them. */
+    /** Returns descriptions of the faults injected so far, numbered as {@link FaultPlan#only} expects. */
     List<String> injected() {
         return injected.stream().map(Supplier::get).toList();
     }
@@ -89,7 +90,10 @@ final class RandomFaults {
         }
     }
 
-    /** Only the run shows which processes call each other. Without any, the fault's number stays unused. */
+    /**
+     * Schedules a {@link CallFault}. The fault is chosen when it is due, because only then is it known which processes
+     * call each other. If there are no calls, the fault number stays unused.
+     */
     private void scheduleOfCalls(int number, long durationNanos, List<Supervisor> victims, RandomSource random) {
         long deadlineNanos = run.world().nowNanos() + durationNanos;
         run.world().in(drawDelayNanos(durationNanos, random), () -> CallFault
@@ -146,7 +150,8 @@ final class RandomFaults {
     }
 
     /**
-     * Most of these wait for a moment, because the time between a write and its commit is too short to hit by chance.
+     * Generates a fault for an application process. Most of these faults wait for a {@link Moment}, because the window
+     * between a write and its commit is too short to hit by chance.
      */
     private Drawn ofProcess(Supervisor victim, long durationNanos, RandomSource random) {
         long delayNanos = drawDelayNanos(durationNanos, random);
@@ -171,7 +176,7 @@ final class RandomFaults {
                 }));
     }
 
-    /** An effect with its words. */
+    /** A fault's effect and description. */
     private record Choice(String words, Effect effect) {
 
         Choice(String words, Runnable action) {

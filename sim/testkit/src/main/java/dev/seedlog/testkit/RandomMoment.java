@@ -4,12 +4,19 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.testkit.Supervisor.Effect;
 import java.util.List;
 
-/** The moment of a random fault. It is drawn before the process has shown whether it uses a database. */
+/**
+ * Chooses the injection point ({@link Moment}) for a random fault. The initial choice is a Kafka client operation,
+ * because it is not yet known whether the process uses a database. If the process turns out to use a database, the
+ * choice may be changed to a database operation.
+ */
 final class RandomMoment {
 
     private static final List<Moment> OF_DATABASE =
             List.of(Moment.AFTER_STATEMENT, Moment.BEFORE_DATABASE_COMMIT, Moment.AFTER_DATABASE_COMMIT);
-    /** The bounds of the skipped moments. Statements come in bursts, and the next one is nearly always the first. */
+    /**
+     * Upper bounds on the number of injection points to skip. Statements come in bursts, so without skipping, a fault
+     * would nearly always hit the first statement in a burst.
+     */
     private static final List<Integer> BURSTS = List.of(1, 4, 4, 32);
 
     private Moment moment;
@@ -19,7 +26,7 @@ final class RandomMoment {
         moment = ofClient;
     }
 
-    /** Moves half of the faults to a moment of the database. */
+    /** Switches to a database injection point with a probability of 50%. */
     void includeDatabase(RandomSource random, boolean needsResponse) {
         if (random.nextInt(2) == 0) {
             moment = needsResponse ? Moment.AFTER_DATABASE_COMMIT : OF_DATABASE.get(random.nextInt(OF_DATABASE.size()));

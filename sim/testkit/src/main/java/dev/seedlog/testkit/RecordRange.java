@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The offsets of a partition from {@code first} to {@code last}, both included. */
+/** A range of offsets in one partition, from {@code first} to {@code last} inclusive. */
 record RecordRange(TopicPartition partition, long first, long last) {
 
     static RecordRange of(ConsumerRecord<?, ?> record) {
@@ -15,7 +15,7 @@ record RecordRange(TopicPartition partition, long first, long last) {
                 record.offset());
     }
 
-    /** Joins ascending ranges to one for each partition. */
+    /** Merges ascending ranges into a single range per partition. */
     static List<RecordRange> spanning(Stream<RecordRange> parts) {
         return List.copyOf(parts.collect(Collectors.toMap(RecordRange::partition, part -> part,
                 (low, high) -> new RecordRange(low.partition, low.first, high.last), TreeMap::new)).values());

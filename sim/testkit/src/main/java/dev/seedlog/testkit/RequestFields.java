@@ -22,7 +22,10 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a request apart for a {@link Difference}. Records come first, because they change lengths and checksums. */
+/**
+ * Decodes a request into named fields, so that {@link Difference} can report which field differs between two runs.
+ * Record contents are listed before the request body, because a changed record also changes lengths and checksums.
+ */
 final class RequestFields {
 
     private final Map<String, String> fields = new LinkedHashMap<>();
@@ -37,7 +40,7 @@ final class RequestFields {
         try {
             request.decode(frame);
         } catch (WireFormatException | UnsupportedVersionException | BadBatchException | LinkageError undecodable) {
-            // A process may speak another protocol, and its class path may lack a codec. The bytes still compare.
+            // The process may use another protocol, or a codec may be missing. The raw bytes can still be compared.
         }
         request.fields.put("their bytes", escape(frame));
         return request.fields;

@@ -1,21 +1,21 @@
 package dev.seedlog.testkit;
 
 /**
- * The {@code security.protocol} that a {@link SeedlogCluster} requires of its clients. {@link
- * SeedlogCluster#clientConfig} has the matching certificate and password.
+ * The {@code security.protocol} that clients must use to connect to a {@link SeedlogCluster}.
+ * {@link SeedlogCluster#clientConfig} provides the matching certificate and password.
  */
 public enum Security {
 
-    /** No encryption and no login. */
+    /** No encryption and no authentication. */
     PLAINTEXT,
 
-    /** TLS with a generated certificate for {@code localhost}, and no login. */
+    /** TLS with a generated certificate for {@code localhost}, without client authentication. */
     SSL,
 
-    /** A login with PLAIN as the super user {@code test}, or with SCRAM as a user that the test has created. */
+    /** SASL authentication, with PLAIN as the super user {@code test} or with SCRAM as a user created by the test. */
     SASL_PLAINTEXT,
 
-    /** The login of {@link #SASL_PLAINTEXT} over the TLS of {@link #SSL}. */
+    /** SASL authentication as in {@link #SASL_PLAINTEXT}, over TLS as in {@link #SSL}. */
     SASL_SSL;
 
     boolean hasTls() {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The system properties that select the runs of a simulated test. */
+/** Parses the system properties that select which seeds and faults a simulated test runs. */
 final class SeedOptions {
 
     private static final String SEED = "seedlog.seed";
@@ -54,7 +54,7 @@ final class SeedOptions {
         return !System.getProperty(SEED, "..").contains("..");
     }
 
-    /** The options that repeat a plan. */
+    /** Returns the JVM options that reproduce a plan. */
     static String repeating(FaultPlan plan) {
         StringJoiner faults = new StringJoiner(",").setEmptyValue(NO_FAULTS);
         plan.numbers().forEach(number -> faults.add(number.toString()));

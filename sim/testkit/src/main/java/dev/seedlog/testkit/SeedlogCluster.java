@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A cluster in the test's JVM, on free ports of {@code localhost} and in a temporary directory.
+ * An embedded cluster that runs in the test's JVM. The brokers listen on free {@code localhost} ports and store their
+ * data in a temporary directory.
  *
  * <pre>{@code
  * try (var cluster = SeedlogCluster.real().brokers(3).topics("orders").start();
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
  * }
  * }</pre>
  *
- * <p>{@link EmbeddedSeedlog} starts and closes one for a JUnit class. Clusters are independent of each other. Several
- * threads may use a cluster, but only one at a time may stop or start its brokers.
+ * <p>Use {@link EmbeddedSeedlog} to start and close a cluster automatically for a JUnit class. Clusters are independent
+ * of each other. Multiple threads may use a cluster, but only one thread at a time may stop or start brokers.
  */
 public final class SeedlogCluster extends DrivenCluster implements AutoCloseable {
 
@@ -42,7 +43,7 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         this.listener = listener;
     }
 
-    /** Begins to describe a cluster on real sockets. The default is one broker without topics and security. */
+    /** Returns a builder for a cluster on real sockets. The default is one broker, no topics and no security. */
     public static Builder real() {
         return new Builder();
     }
@@ -69,10 +70,10 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
     }
 
     /**
-     * The settings with which a producer, a consumer, an admin client or Kafka Streams connects: {@code
-     * bootstrap.servers}, and those for the cluster's {@link Security}.
+     * Returns the connection settings for a producer, consumer, admin client or Kafka Streams application:
+     * {@code bootstrap.servers} and the settings required by the cluster's {@link Security}.
      *
-     * @return a new map, to which the caller may add
+     * @return a new map that the caller may modify
      */
     public Map<String, Object> clientConfig() {
         Map<String, Object> config = new TreeMap<>(listener.clientConfig());
@@ -80,7 +81,7 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         return config;
     }
 
-    /** Ends all faults, and waits until all brokers serve. */
+    /** Clears all faults, and waits until all brokers are serving clients. */
     void recover() {
         heal();
         for (RealClusterNode node : driver.nodes()) {
@@ -108,7 +109,7 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         return "Seedlog at " + bootstrapServers();
     }
 
-    /** Describes a cluster. It has the main options of {@link EmbeddedSeedlog}. */
+    /** Builds a {@link SeedlogCluster}. The builder offers the main options of {@link EmbeddedSeedlog}. */
     public static final class Builder {
 
         private final List<String> topics = new ArrayList<>();
@@ -120,40 +121,41 @@ public final class SeedlogCluster extends DrivenCluster implements AutoCloseable
         private Builder() {
         }
 
-        /** Sets the number of brokers, from 1 to 9. A cluster needs three to survive the failure of one. */
+        /** Sets the number of brokers, from 1 to 9. At least three are needed to tolerate a broker failure. */
         public Builder brokers(int count) {
             brokers = count;
             return this;
         }
 
-        /** Adds topics that exist from the start. */
+        /** Adds topics to create at startup. */
         public Builder topics(String... names) {
             topics.addAll(List.of(names));
             return this;
         }
 
-        /** Sets the number of partitions of the {@link #topics} and of auto-created topics; 1 by default. */
+        /** Sets the partition count for the {@link #topics} and for auto-created topics. The default is 1. */
         public Builder partitions(int count) {
             partitions = count;
             return this;
         }
 
-        /** Sets a setting of all brokers, by its name in Kafka's {@code server.properties}. */
+        /** Applies a setting to every broker. Names are the same as in Kafka's {@code server.properties}. */
         public Builder config(String name, String value) {
             config.put(name, Objects.requireNonNull(value, () -> "the setting '" + name + "' has no value"));
             return this;
         }
 
-        /** Requires TLS, a login or both of clients. */
+        /** Sets the security protocol, which determines whether clients must use TLS, SASL authentication or both. */
         public Builder security(Security protocol) {
             security = protocol;
             return this;
         }
 
         /**
-         * Starts the cluster, and waits until all brokers serve and all topics exist. The caller must close it.
+         * Starts the cluster, and waits until all brokers are serving clients and all topics exist. The caller must
+         * close the cluster.
          *
-         * @throws IllegalArgumentException for a bad count, an unknown setting or an invalid value
+         * @throws IllegalArgumentException for an invalid count, an unknown setting or an invalid value
          */
         public SeedlogCluster start() {
             return SeedlogCluster.start(

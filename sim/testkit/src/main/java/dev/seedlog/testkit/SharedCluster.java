@@ -3,7 +3,7 @@ package dev.seedlog.testkit;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** The cluster that the tests of a class or of a Spring context share. Its faults end with each test. */
+/** An embedded cluster shared by the tests in a class or Spring context. Injected faults are cleared between tests. */
 final class SharedCluster {
 
     private final SeedlogCluster cluster;
@@ -23,7 +23,7 @@ final class SharedCluster {
         return cluster;
     }
 
-    /** The topics of the annotation, to which {@link SpringBroker} adds those that it creates. */
+    /** Returns the topics declared in the annotation, plus the topics created through {@link SpringBroker}. */
     Set<String> topics() {
         return topics;
     }
@@ -32,7 +32,9 @@ final class SharedCluster {
         return spec;
     }
 
-    /** Completes a recovery that has failed, so that a broker's crash fails only one test. */
+    /**
+     * Retries the cluster recovery if it failed after the previous test, so that a broker crash fails only one test.
+     */
     synchronized void beginTest() {
         if (needsRecovery) {
             recover();
@@ -53,7 +55,7 @@ final class SharedCluster {
         needsRecovery = false;
     }
 
-    /** A context may end before the test that has made it dirty. */
+    /** Closes the cluster. Spring may close a dirty context before the test that dirtied it has ended. */
     synchronized void close() {
         isClosed = true;
         cluster.close();

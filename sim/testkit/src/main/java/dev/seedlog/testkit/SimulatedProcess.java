@@ -6,16 +6,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A process of the application, on a machine of its own. It ends with its last thread that is no daemon. If a thread
- * has thrown an exception by then, or if it exits with a status other than 0, it restarts after a second.
+ * A handle for controlling an application process that runs on its own simulated host. The process exits when its last
+ * non-daemon thread ends. It is restarted after one second if any thread threw an uncaught exception, or if the exit
+ * status is not 0.
  *
- * <p>A crash runs no {@code finally} block and no shutdown hook. It only releases monitors, and locks whose {@code
- * finally} block begins with {@code unlock()}. Objects that the test has created survive it, so they can stand for a
- * database.
+ * <p>A simulated crash runs no {@code finally} blocks or shutdown hooks. It only releases monitors, and locks whose
+ * {@code finally} block starts with {@code unlock()}. Objects created by the test survive the crash, so they can serve
+ * as a fake database.
  *
- * <p>Its {@code java.io.tmpdir} is a directory of its own, which is empty at first and survives a crash.
+ * <p>Each process has its own {@code java.io.tmpdir} directory, which starts empty and survives crashes.
  *
- * <p>A fault at a {@link Moment} happens later, while the test waits. The test fails if that moment never comes.
+ * <p>A fault scheduled for a {@link Moment} is injected later, while the test is waiting. The test fails if the process
+ * never reaches that point.
  */
 public final class SimulatedProcess {
 
@@ -26,7 +28,7 @@ public final class SimulatedProcess {
     @FunctionalInterface
     public interface Main {
 
-        /** Creates the application's clients and threads, and may run for ever. */
+        /** Creates the application's clients and threads. This method may run forever. */
         void run() throws Exception;
     }
 
@@ -35,95 +37,113 @@ public final class SimulatedProcess {
         this.supervisor = supervisor;
     }
 
-    /** Whether it exists at this moment. A paused process also runs. */
+    /** Returns whether the process is currently running. A paused process counts as running. */
     public boolean isRunning() {
         return supervisor.isRunning();
     }
 
-    /** Crashes it now. It restarts after a second. */
+    /** Crashes the process immediately. The process restarts after one second. */
     public SimulatedProcess crash() {
         return apply(this::crashBriefly);
     }
 
-    /** Crashes it at the next such moment. It restarts after a second. */
+    /** Crashes the process when it next reaches the given point. The process restarts after one second. */
     public SimulatedProcess crashAt(Moment moment) {
         return apply(moment, new Effect(this::crashBriefly, true));
     }
 
-    /** Crashes it now, as when its machine is replaced. It restarts after a second, with an empty directory. */
+    /** Crashes the process as if its host were replaced. It restarts after one second with an empty directory. */
     public SimulatedProcess loseDisk() {
         return apply(() -> supervisor.loseDisk(Supervisor.RESTART_NANOS));
     }
 
-    /** Lets a third of its random crashes {@linkplain #loseDisk lose its disk}. */
+    /** Makes a third of the randomly injected crashes also {@linkplain #loseDisk erase the process's disk}. */
     public SimulatedProcess allowDiskLoss() {
         return apply(supervisor::allowDiskLoss);
     }
 
-    /** Lets random faults run its main method once more for a time, as another instance on a new machine. */
+    /** Allows random fault injection to temporarily run an additional instance of this process on a new host. */
     public SimulatedProcess allowScaleOut() {
         return apply(supervisor::allowScaleOut);
     }
 
-    /** Freezes all of its threads for a time, as a long garbage collection does. This does not wait. */
+    /** Freezes all threads for the given duration, like a long garbage collection pause. Returns without waiting. */
     public SimulatedProcess pause(Duration duration) {
         return apply(() -> supervisor.pause(SimulatedRun.nanosOf(duration)));
     }
 
-    /** Freezes it at the next such moment. */
+    /** Freezes the process for the given duration when it next reaches the given point. */
     public SimulatedProcess pauseAt(Moment moment, Duration duration) {
         long nanos = SimulatedRun.nanosOf(duration);
         return apply(moment, new Effect(() -> supervisor.pause(nanos), false));
     }
 
-    /** Partitions it from all brokers for a time. This does not wait. */
+    /** Cuts the process off from all brokers for the given duration. Returns without waiting. */
     public SimulatedProcess isolate(Duration duration) {
         return apply(() -> supervisor.isolate(SimulatedRun.nanosOf(duration)));
     }
 
-    /** Partitions it from another process for a time. Bytes in flight arrive after that. This does not wait. */
+    /**
+     * Partitions the network between this process and another process for the given duration. Bytes in flight are
+     * delivered after the partition heals. Returns without waiting.
+     */
     public SimulatedProcess partitionFrom(SimulatedProcess other, Duration duration) {
         Supervisor peer = other.supervisor();
         return apply(() -> supervisor.partitionFrom(List.of(peer.machine()), SimulatedRun.nanosOf(duration)));
     }
 
-    /** Resets the connection after another process has handled its next call. */
+    /**
+     * Drops the response to this process's next call to another process. The connection is reset after the other
+     * process has handled the call.
+     */
     public SimulatedProcess loseNextCallResponse() {
         return apply(Moment.AFTER_CALL, Effect.LOST_RESPONSE);
     }
 
-    /** Resets the connection after a broker has handled its next commit of offsets or of a transaction. */
+    /**
+     * Drops the response to this process's next offset commit or transaction commit. The connection is reset after the
+     * broker has handled the request.
+     */
     public SimulatedProcess loseNextCommitResponse() {
         return apply(Moment.AFTER_COMMIT, Effect.LOST_RESPONSE);
     }
 
-    /** Resets the connection after a broker has handled its next batch. */
+    /**
+     * Drops the response to this process's next produce request. The connection is reset after the broker has handled
+     * the request.
+     */
     public SimulatedProcess loseNextSendResponse() {
         return apply(Moment.AFTER_SEND, Effect.LOST_RESPONSE);
     }
 
-    /** Resets a JDBC connection after the database has committed its next writes. The caller gets SQLSTATE 08006. */
+    /**
+     * Drops the response to this process's next database commit. The JDBC connection is reset after the writes are
+     * committed, and the caller gets SQLSTATE 08006.
+     */
     public SimulatedProcess loseNextDatabaseCommitResponse() {
         return apply(Moment.AFTER_DATABASE_COMMIT, Effect.LOST_RESPONSE);
     }
 
-    /** Crashes it, and leaves it down until {@link #start}. */
+    /** Crashes the process, and leaves it down until {@link #start} is called. */
     public SimulatedProcess kill() {
         return apply(supervisor::kill);
     }
 
-    /** Runs its shutdown hooks, as SIGTERM does, and waits for its end. It stays down until {@link #start}. */
+    /**
+     * Runs the process's shutdown hooks, as SIGTERM does, and waits for the process to exit. The process stays down
+     * until {@link #start} is called.
+     */
     public SimulatedProcess stop() {
         return apply(supervisor::beginStop).awaitExit();
     }
 
-    /** Starts it, unless it runs. */
+    /** Starts the process, unless it is already running. */
     public SimulatedProcess start() {
         return apply(supervisor::start);
     }
 
     /**
-     * Waits until it has ended and will not restart.
+     * Waits until the process has exited and will not be restarted.
      *
      * @throws AssertionError after ten minutes of virtual time
      */
@@ -133,7 +153,8 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Waits until it listens at a port. The test and other processes reach it there by its name.
+     * Waits until the process is listening on the port. The test and other processes can then connect, using the
+     * process name as the host name.
      *
      * @throws AssertionError after ten minutes of virtual time
      */
@@ -161,7 +182,7 @@ public final class SimulatedProcess {
         return supervisor;
     }
 
-    /** Its name. */
+    /** Returns the process name. */
     @Override
     public String toString() {
         return supervisor.name();

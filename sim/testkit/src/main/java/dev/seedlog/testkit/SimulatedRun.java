@@ -32,8 +32,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a test. The caller's thread drives the world. The test's body is a simulated process itself, so it can use
- * clients, locks and clocks as the application does.
+ * Executes a simulated test once, with one {@link FaultPlan} and a new cluster. This class is the implementation behind
+ * {@link Simulation}.
+ *
+ * <p>The thread that calls {@link #execute} drives the simulation's events. The test body runs as a simulated process,
+ * so it can use Kafka clients, locks and clocks in the same way as the application. Simulated threads control the
+ * cluster through {@link #call}, which hands the action to the driving thread.
+ *
+ * <p>The run ends when the test body returns, when the first failure occurs, or when the virtual time limit is reached.
  */
 final class SimulatedRun implements DriverAccess {
 
@@ -46,7 +52,7 @@ final class SimulatedRun implements DriverAccess {
     private static final Duration MAX_DURATION = Duration.ofDays(20);
     private static final long MIN_POLL_NANOS = Nanos.ofMillis(10);
     private static final long MAX_POLL_NANOS = Nanos.ofSeconds(1);
-    /** The machines of the driver and the sources of the timeline. */
+    /** Names that are already used for the cluster driver's hosts and for timeline event sources. */
     private static final Set<String> RESERVED_NAMES =
             Set.of("admin", "client", "network", Timeline.METADATA, DatabaseServer.NAME);
 
@@ -62,10 +68,17 @@ final class SimulatedRun implements DriverAccess {
     private final RandomFaults faults;
     private final Simulation simulation;
     private final Map<String, Supervisor> processes = new LinkedHashMap<>();
+
+    /** Runs the simulated threads. Null until {@link #execute} is called. */
     private @Nullable SimulatedJvm jvm;
+
+    /** The virtual time at which the last known fault ends, or -1 if there has been no fault. */
     private long faultsEndNanos = -1;
+
     private boolean hasPassed;
     private String failurePrefix = "";
+
+    /** The exception that caused the first failure, or null. It is reported after {@code failurePrefix}. */
     private @Nullable Throwable thrown;
 
     SimulatedRun(ClusterSpec spec, FaultPlan plan, @Nullable RunRecording recording) {
@@ -73,7 +86,7 @@ final class SimulatedRun implements DriverAccess {
         this.plan = plan;
         this.recording = recording;
         SimulatedCluster.Builder builder = ClusterDriver.simulated(plan.seed());
-        // No client sees the empty records of an idle controller, and they are dear.
+        // An idle controller's no-op records are invisible to clients and expensive to simulate.
         builder.config("metadata.max.idle.interval.ms", "0");
         spec.applyTo(builder);
         cluster = builder.build();
@@ -186,7 +199,7 @@ final class SimulatedRun implements DriverAccess {
         }));
     }
 
-    /** Ends the run after the current turn. Only the first failure counts. */
+    /** Fails the run after the current event loop iteration. Only the first failure is reported. */
     void fail(String prefix, Throwable cause) {
         if (thrown == null) {
             failurePrefix = prefix;
@@ -211,7 +224,7 @@ final class SimulatedRun implements DriverAccess {
         return processes.values().stream().filter(process -> process.role() == role);
     }
 
-    /** A fault lasts for this time from now. */
+    /** Records that a fault is active from now for the given duration. */
     void onFault(long durationNanos) {
         faultsEndNanos = Math.max(faultsEndNanos, world().nowNanos() + durationNanos);
     }
@@ -220,7 +233,7 @@ final class SimulatedRun implements DriverAccess {
         return faultsEndNanos >= nanos || !cluster.nodes().stream().allMatch(SimulatedNode::isServing);
     }
 
-    /** The session timeout in a consumer, share or streams group: its own, or else that of the brokers. */
+    /** Returns a consumer, share or streams group's session timeout: the group's override, or the broker setting. */
     int sessionTimeoutMs(String type, String groupId) {
         GroupConfigKey key = GroupConfigKey.of(type + ".session.timeout.ms");
         String own = cluster.metadata().configs().value(new ConfigResource(ConfigResource.GROUP, groupId),
@@ -255,7 +268,10 @@ final class SimulatedRun implements DriverAccess {
         }
     }
 
-    /** Polls, less often the longer it takes, until {@code obstacle} returns null in place of a sentence's start. */
+    /**
+     * Polls at increasing intervals until {@code obstacle} returns null. A non-null result describes the unmet
+     * condition, and becomes the start of the error message on timeout.
+     */
     void await(Duration timeout, Supplier<@Nullable String> obstacle) {
         long startNanos = world().nowNanos();
         for (String found = obstacle.get(); found != null; found = obstacle.get()) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs a test method in a {@link Simulation}, once for each seed.
+ * Marks a method as a deterministic simulation test. The method runs in a new {@link Simulation} for each seed.
  *
  * <pre>
  * &#64;SimulatedTest(topics = "orders")
@@ -25,12 +25,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * }
  * </pre>
  *
- * <p>Each run is an invocation of its own, with a new instance of the test class and its {@code @BeforeEach} methods.
- * The first seed and one in 20 run twice, and must be equal. After the first failure, further runs remove the faults
- * that it does not need, and the last one fails with the report.
+ * <p>Each run is a separate JUnit invocation, with a new test class instance and its own {@code @BeforeEach} calls. To
+ * check determinism, the first seed and every 20th seed after it run twice, and both runs must be identical. After the
+ * first failure, additional runs remove the faults that are not needed to reproduce it. The last run fails with the
+ * full report.
  *
- * <p>{@code -Dseedlog.seed=17} or {@code -Dseedlog.seed=1..1000} replaces the seeds. {@code -Dseedlog.faults=2,5} runs
- * each of them once, with only these of its faults.
+ * <p>Use {@code -Dseedlog.seed=17} or {@code -Dseedlog.seed=1..1000} to choose the seeds. Add
+ * {@code -Dseedlog.faults=2,5} to run each seed once with only the faults that have these numbers.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -41,18 +42,18 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @ExtendWith(SimulatedTestExtension.class)
 public @interface SimulatedTest {
 
-    /** The number of seeds, which begin at 1. */
+    /** The number of seeds to run, starting with seed 1. */
     int seeds() default Simulator.DEFAULT_SEEDS;
 
     /** The number of brokers, from 1 to 9. */
     int brokers() default Simulator.DEFAULT_BROKERS;
 
-    /** The topics that exist from the start. */
+    /** The topics to create at startup. */
     String[] topics() default {};
 
-    /** The number of partitions of these topics, and of those that are created on first use. */
+    /** The partition count for the {@link #topics} and for auto-created topics. */
     int partitions() default Simulator.DEFAULT_PARTITIONS;
 
-    /** Settings of all brokers, as {@code name=value}. An unknown name is an error. */
+    /** Kafka settings to apply to every broker, as {@code name=value}. An unknown name is an error. */
     String[] config() default {};
 }

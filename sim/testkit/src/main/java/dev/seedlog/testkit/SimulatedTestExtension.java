@@ -17,7 +17,11 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Makes each run of an {@link Exploration} an invocation. JUnit asks for the next one when the last one has ended. */
+/**
+ * Implements {@link SimulatedTest} by turning each run that an {@link Exploration} chooses into a JUnit test
+ * invocation. JUnit requests the next invocation only after the previous invocation has finished, so each run can
+ * depend on earlier results.
+ */
 final class SimulatedTestExtension implements TestTemplateInvocationContextProvider {
 
     @Override
@@ -49,7 +53,9 @@ final class SimulatedTestExtension implements TestTemplateInvocationContextProvi
             this.exploration = exploration;
         }
 
-        /** A rerun of one invocation would silently run another seed. */
+        /**
+         * Returns the next invocation. Rejects rerunning a single invocation, which would silently use another seed.
+         */
         Attempt next() {
             if (run == null && exploration.hasNext()) {
                 throw new IllegalStateException("A single invocation of a simulated test cannot run alone; run the "

@@ -17,17 +17,17 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * One run of a {@link SimulatedTest}: a cluster and the processes of an application, in virtual time.
+ * The API through which a {@link SimulatedTest} starts application processes, injects faults and inspects records. An
+ * instance represents one run, in which a cluster and the application execute in virtual time.
  *
- * <p>The test method is simulated, too. It may use Kafka's clients, {@code Thread.sleep}, futures and random numbers,
- * and they repeat with the seed. One thread runs at a time, until it waits. Time passes only when all threads wait. The
- * run ends with the test method, and needs no cleanup.
+ * <p>The test method is simulated too. It may use Kafka clients, {@code Thread.sleep}, futures and random numbers, all
+ * of which behave deterministically for a given seed. Only one thread runs at a time, and it runs until it blocks.
+ * Virtual time advances only when all threads are blocked. The run ends when the test method returns, and needs no
+ * cleanup.
  */
 public final class Simulation extends DrivenCluster {
 
-    /**
-     * The records that the test reads follow the cluster's commits and the markers of transactions within this time.
-     */
+    /** The time allowed for committed records and transaction markers to become visible to the test. */
     private static final Duration SETTLE_TIME = Duration.ofMillis(100);
 
     private final SimulatedRun run;
@@ -47,11 +47,11 @@ public final class Simulation extends DrivenCluster {
     }
 
     /**
-     * Starts a process from a lambda, which must create all clients and threads that a crash should end. This is the
-     * quick way, but static fields and system properties survive a crash.
+     * Starts a process that runs a lambda. All clients and threads that a crash should terminate must be created inside
+     * the lambda. This is faster than starting a main class, but static fields and system properties survive a crash.
      *
-     * @param name its name in reports, and its host name
-     * @throws IllegalArgumentException if the name is taken
+     * @param name the process name, which appears in reports and is also the host name
+     * @throws IllegalArgumentException if the name is already in use
      */
     public SimulatedProcess process(String name, SimulatedProcess.Main main) {
         return new SimulatedProcess(run, run.call(() -> run.start(name, Role.APPLICATION, main::run)));
@@ -65,28 +65,30 @@ public final class Simulation extends DrivenCluster {
         return process(name, JavaCommand.of(mainClass, arguments));
     }
 
-    /** Starts a process from a main class, with further options. */
+    /** Starts a process from a main class, with the additional options in the command. */
     public SimulatedProcess process(String name, JavaCommand command) {
         SimulatedJvm.Main main = command.toMain(run.statics());
         return new SimulatedProcess(run, run.call(() -> run.start(name, Role.APPLICATION, main)));
     }
 
     /**
-     * Creates an H2 database in memory, which survives all crashes and ends with the run. The test brings
-     * {@code com.h2database:h2}.
+     * Creates an in-memory H2 database that survives all crashes and is dropped when the run ends. The test class path
+     * must include {@code com.h2database:h2}.
      *
-     * @param statements SQL that sets it up; none if the application migrates its schema
-     * @return its JDBC URL, for no user or the user {@code sa}, with an empty password
+     * @param statements SQL statements that initialize the database; omit them if the application creates its own
+     *     schema
+     * @return the JDBC URL. Connect without a user or as user {@code sa}, with an empty password
      */
     public String database(String... statements) {
         return run.databases().create(statements);
     }
 
     /**
-     * Produces input in the background, at an even pace. Each record is written exactly once and in order, in spite of
-     * all faults. Records without a key or a partition go to the partitions in turn.
+     * Produces input records in the background, spread evenly over the duration. Each record is written exactly once
+     * and in order, regardless of faults. Records with neither a key nor a partition are distributed round-robin.
      *
-     * @param record makes the records 0 to {@code count - 1}, with strings or byte arrays as keys and values
+     * @param record creates the record for each index from 0 to {@code count - 1}; keys and values must be strings or
+     *     byte arrays
      */
     public void feed(int count, Duration duration, IntFunction<ProducerRecord<?, ?>> record) {
         if (count < 0) {
@@ -100,13 +102,13 @@ public final class Simulation extends DrivenCluster {
     }
 
     /**
-     * Injects faults that the seed draws, and returns when the last one has ended. Brokers are killed, restarted and
-     * paused, lose their power, and are partitioned from each other and from processes. No fault loses a record that
-     * was acknowledged with {@code acks=all}.
+     * Injects random faults generated from the seed, and returns when the last fault has ended. Brokers are killed,
+     * restarted and paused, lose power, and are partitioned from each other and from application processes. These
+     * faults never lose a record that was acknowledged with {@code acks=all}.
      *
-     * @param duration the time in which faults begin; the application should have work during all of it
-     * @param victims the processes that also crash, pause, lose responses and are isolated, often at a {@link Moment};
-     *     in some seeds they are also stopped and started, as in a deployment
+     * @param duration the period during which faults start; the application should be busy for the entire period
+     * @param victims the application processes to subject to crashes, pauses, lost responses and network isolation,
+     *     often at a {@link Moment}. Some seeds also stop and start these processes, as a deployment would
      */
     public void injectFaults(Duration duration, SimulatedProcess... victims) {
         List<Supervisor> supervisors = Stream.of(victims).map(SimulatedProcess::supervisor).toList();
@@ -115,11 +117,11 @@ public final class Simulation extends DrivenCluster {
     }
 
     /**
-     * Cuts the power of a broker, which loses a random part of its unflushed writes. It stays down until {@link
-     * Broker#restart}.
+     * Simulates a power failure on a broker, which loses a random part of its unflushed writes. The broker stays down
+     * until {@link Broker#restart} is called.
      *
-     * @throws IllegalStateException if acknowledged records could be lost, unless the test {@linkplain #allowDataLoss
-     *     allows that}
+     * @throws IllegalStateException if acknowledged records could be lost and the test has not called
+     *     {@link #allowDataLoss}
      */
     public void cutPower(Broker broker) {
         run.run(() -> {
@@ -133,19 +135,22 @@ public final class Simulation extends DrivenCluster {
         });
     }
 
-    /** Lets {@link #cutPower} or an unclean election destroy acknowledged records. Random faults still do not. */
+    /**
+     * Allows {@link #cutPower} or an unclean leader election to lose acknowledged records. Random faults still never
+     * lose acknowledged records.
+     */
     public void allowDataLoss() {
         allowsDataLoss = true;
         run.cluster().allowDataLoss();
     }
 
-    /** Lets virtual time pass. */
+    /** Runs the simulation for the given amount of virtual time. */
     public void runFor(Duration duration) {
         run.sleep(SimulatedRun.nanosOf(duration));
     }
 
     /**
-     * Waits until a condition holds. It is polled, at first every 10 ms and in the end every second.
+     * Waits until a condition is true. The polling interval starts at 10 ms and grows to one second.
      *
      * @throws AssertionError after ten minutes of virtual time
      */
@@ -153,14 +158,15 @@ public final class Simulation extends DrivenCluster {
         awaitUntil(SimulatedRun.TIMEOUT, condition);
     }
 
-    /** Waits as {@link #awaitUntil(BooleanSupplier)} does, with another timeout. */
+    /** Like {@link #awaitUntil(BooleanSupplier)}, with the given timeout in virtual time. */
     public void awaitUntil(Duration timeout, BooleanSupplier condition) {
         run.await(timeout, () -> condition.getAsBoolean() ? null : "The awaited condition does not hold");
     }
 
     /**
-     * Waits until all feeds have ended, and a group has committed every record of a topic. No record is delivered to
-     * the group again after that. For a share group, each record is accepted, rejected or at its delivery limit.
+     * Waits until all {@link #feed} input has been produced and the group has committed offsets past every record in
+     * the topic. After that, no record is redelivered to the group. For a share group, waits until every record has
+     * been accepted, has been rejected, or has reached its delivery limit.
      *
      * @throws AssertionError after ten minutes of virtual time
      */
@@ -180,7 +186,7 @@ public final class Simulation extends DrivenCluster {
         runFor(SETTLE_TIME);
     }
 
-    /** Waits until all feeds have ended and a topic has records, so that no check passes for lack of input. */
+    /** Waits until all feeds have finished and the topic has records, so that assertions cannot pass on empty input. */
     void awaitInput(String topic) {
         run.sleep(feedsEndNanos - run.world().nowNanos());
         run.await(SimulatedRun.TIMEOUT, () -> run.processes(Role.FEED).anyMatch(Supervisor::isRunning)
@@ -191,22 +197,26 @@ public final class Simulation extends DrivenCluster {
     }
 
     /**
-     * All records that were ever committed to a topic, by partition and offset, as UTF-8 strings. Those of aborted and
-     * open transactions are left out. This takes a millisecond, and works during any fault.
+     * Returns all records ever committed to a topic, ordered by partition and offset and decoded as UTF-8 strings.
+     * Records in aborted or open transactions are excluded. The call takes one millisecond of virtual time and works
+     * during any fault.
      */
     public List<ConsumerRecord<String, String>> records(String topic) {
         return records(topic, new StringDeserializer(), new StringDeserializer());
     }
 
-    /** The {@linkplain #records(String) records} of a topic with other types of keys and values. */
+    /** Like {@link #records(String)}, with the given key and value deserializers. */
     public <K, V> List<ConsumerRecord<K, V>> records(String topic, Deserializer<K> keys, Deserializer<V> values) {
-        // A record that has just been acknowledged must be among them.
+        // Wait briefly, so that the result includes a record that was just acknowledged.
         run.sleep(ReplicaWatch.BATCH_NANOS);
         return run.journal().records().of(topic).stream().map(raw -> CommittedRecords.deserialize(raw, keys, values))
                 .toList();
     }
 
-    /** Waits until all feeds have ended, and begins the checks of an application that turns input into output. */
+    /**
+     * Waits until all {@link #feed} input has been produced, and returns assertions that compare the application's
+     * output topic with its input topic.
+     */
     public PipelineAssert assertPipeline(String inputTopic, String outputTopic) {
         awaitInput(inputTopic);
         return new PipelineAssert(run, inputTopic, outputTopic);

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs simulations without {@link SimulatedTest}: in a parameterized test, a jqwik property or another framework. It
- * is immutable, so each setter returns a copy.
+ * Runs simulations without the {@link SimulatedTest} annotation, for example from a parameterized test, a jqwik
+ * property or another test framework. Instances are immutable, so each setter returns a modified copy.
  *
  * <pre>{@code
  * Simulator.named("shipping").topics("orders").run(sim -> {
@@ -28,7 +28,7 @@ public final class Simulator {
     @FunctionalInterface
     public interface Body {
 
-        /** Runs the test once, on a simulated thread. Any exception fails it. */
+        /** Runs the test once, on a simulated thread. Any exception fails the test. */
         void run(Simulation sim) throws Exception;
     }
 
@@ -38,7 +38,7 @@ public final class Simulator {
         this.seeds = seeds;
     }
 
-    /** A simulator with the defaults of {@link SimulatedTest}. The files of a failure get its name. */
+    /** Creates a simulator with the {@link SimulatedTest} defaults. The name is used for failure report files. */
     public static Simulator named(String name) {
         return new Simulator(name, new ClusterSpec(DEFAULT_BROKERS, List.of(), DEFAULT_PARTITIONS, Map.of()),
                 DEFAULT_SEEDS);
@@ -65,7 +65,7 @@ public final class Simulator {
     }
 
     /**
-     * Sets the settings of all brokers.
+     * Sets the configuration to apply to every broker.
      *
      * @throws IllegalArgumentException for an unknown name or an invalid value
      */
@@ -78,18 +78,19 @@ public final class Simulator {
     }
 
     /**
-     * Runs the seeds, and shrinks the first failure.
+     * Runs the test for each seed, and shrinks the first failure by removing unnecessary faults.
      *
-     * @throws AssertionError with the report
+     * @throws AssertionError if the test fails; the message contains the failure report
      */
     public void run(Body test) {
         explore(Exploration.ofSeeds(name, cluster, seeds), test);
     }
 
     /**
-     * Runs one plan, as {@link FaultPlans} generates and shrinks it.
+     * Runs the test with a single fault plan, without shrinking. Use {@link FaultPlans} to have jqwik generate and
+     * shrink plans.
      *
-     * @throws AssertionError with the report
+     * @throws AssertionError if the test fails; the message contains the failure report
      */
     public void run(FaultPlan plan, Body test) {
         explore(Exploration.ofPlan(name, cluster, plan), test);

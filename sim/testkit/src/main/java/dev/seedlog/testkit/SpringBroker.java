@@ -17,7 +17,10 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 
-/** A running cluster as the broker of spring-kafka-test 3.1 and later. It is only loaded if a test has that library. */
+/**
+ * Adapts a running cluster to the {@link EmbeddedKafkaBroker} interface of spring-kafka-test 3.1 and later. This class
+ * is loaded only if that library is on the test class path.
+ */
 final class SpringBroker implements EmbeddedKafkaBroker {
     /** The compiler inlines constants, so their users do not load this class. */
     static final String INTERFACE = "org.springframework.kafka.test.EmbeddedKafkaBroker";
@@ -157,7 +160,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
         } else {
             consumer.seekToBeginning(consumer.assignment());
         }
-        // The end must be fixed before the test sends its next record.
+        // Seeks are lazy, so resolve the positions before the test sends its next record.
         consumer.assignment().forEach(consumer::position);
     }
 }

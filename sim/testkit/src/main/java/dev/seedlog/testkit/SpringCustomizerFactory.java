@@ -17,14 +17,15 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives the application context of a Spring test the cluster of its {@link EmbeddedSeedlog}. Spring finds this class in
- * {@code META-INF/spring.factories}, and other tests do not load it.
+ * Starts the cluster for a Spring test annotated with {@link EmbeddedSeedlog}, and registers the cluster in the
+ * application context. Spring discovers this class through {@code META-INF/spring.factories}; tests that do not use
+ * Spring never load it.
  */
 final class SpringCustomizerFactory implements ContextCustomizerFactory {
 
     private static final String NAME = "seedlogCluster";
 
-    /** Boot prefers the properties of one kind of client, which could still name a production cluster. */
+    /** Spring Boot gives precedence to client-specific properties, which could still point to a production cluster. */
     private static final List<String> PREFIXES = List.of("spring.kafka.", "spring.kafka.admin.",
             "spring.kafka.consumer.", "spring.kafka.producer.", "spring.kafka.streams.");
 
@@ -40,7 +41,7 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
         return SpringExtension.getApplicationContext(test).getBean(type);
     }
 
-    /** A part of the key of Spring's context cache. So classes with equal annotations can share a context. */
+    /** Forms part of Spring's context cache key, so test classes with equal annotations can share a context. */
     private record Customizer(EmbeddedSeedlog annotation) implements ContextCustomizer {
 
         @Override

@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Words a JDBC statement for the story, as in {@code insert into seen values (?) [order-8]}. */
+/**
+ * Formats a JDBC statement and its parameters for the failure report, for example
+ * {@code insert into seen values (?) [order-8]}.
+ */
 final class SqlText {
 
     private final String prepared;
@@ -37,7 +40,7 @@ final class SqlText {
         batch.add(argument == null && !batch.isEmpty() ? parameters.values().toString() : of(argument));
     }
 
-    /** Returns the text of the batch, and begins the next one. */
+    /** Returns the text of the current batch, and starts a new batch. */
     String takeBatch() {
         String text = String.join("; ", batch);
         batch.clear();

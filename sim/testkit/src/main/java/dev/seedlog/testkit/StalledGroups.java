@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes the groups that have stopped consuming at the end of a run. A stalled process is silent, so the last events
- * of a story are those of the healthy ones.
+ * Reports the consumer groups that had stopped making progress by the end of a run. They need their own section in the
+ * failure report because a stalled process produces no events, so the end of the timeline shows only healthy processes.
  */
 final class StalledGroups {
-    /** A younger lag may only wait for the next auto-commit. */
+    /** A record that has been uncommitted for less time may simply be waiting for the next auto-commit. */
     private static final long MIN_STALL_NANOS = Nanos.ofSeconds(10);
     private static final int MAX_LINES = 4;
     private static final int MAX_WARNINGS = 2;
@@ -72,7 +72,7 @@ final class StalledGroups {
         return processes.computeIfAbsent(process, unseen -> new Activity());
     }
 
-    /** The lines of a report: the owners of each stalled group, and the last log lines of those that lag. */
+    /** Returns report lines with each stalled group's partition owners, and the lagging owners' last log lines. */
     List<String> describe(CommittedRecords records, MemberNames names) {
         Assignments assignments = records.assignments();
         Map<String, Map<TopicPartition, Long>> offsets = records.offsets();
@@ -112,7 +112,10 @@ final class StalledGroups {
         describeActivity(process, lag, lines);
     }
 
-    /** A consumer that hangs leaves its group, so the last owner is the suspect. It is empty if there was none. */
+    /**
+     * Describes unassigned partitions. A hung consumer leaves its group, so the last owner is the likely cause.
+     * {@code lastOwner} is empty if the partitions were never assigned.
+     */
     private void describeUnowned(String lastOwner, List<RecordRange> lag, List<String> lines) {
         if (lastOwner.isEmpty()) {
             lines.add("  partitions without an owner lag by " + sized(lag));

@@ -20,16 +20,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds two uses of static fields that let a faulty application pass.
+ * Detects two uses of static fields that can make a simulated test pass even though the application has a bug.
  *
- * <p>A lambda may take state from an earlier life, although a real crash would have erased it. A field counts if that
- * life has assigned it, or if its collections or counters have changed since that life first read it. A field that the
- * test uses too is a fake, and is meant to survive.
+ * <p>First, a process started from a lambda may read static state from before a simulated crash, which a real crash
+ * would have erased. A field is reported if the process assigned it before the crash, or if the collections or counters
+ * in the field have changed since the process first read it. A field that the test also uses is assumed to be a fake
+ * that is meant to survive crashes.
  *
- * <p>A test may check a field that stays empty, because a process with a main class has filled its own copy.
+ * <p>Second, a test may assert on a static field that always stays empty, because a process started from a main class
+ * writes to its own copy of the field.
  */
 final class StaticsWatch {
-    /** A singleton may keep its collections in further objects. */
+    /** A singleton may keep its collections in nested objects. */
     private static final int MAX_DEPTH = 2;
 
     /** The fingerprints at the first use by a process, by process and field. An assigned field has none. */
@@ -39,7 +41,7 @@ final class StaticsWatch {
     private final Set<String> emptyInTest = new TreeSet<>();
     private final Set<String> copiedClasses = new HashSet<>();
 
-    /** The accesses of one life of a process. Only its first one to each field can meet old state. */
+    /** Tracks a process's field accesses between restarts. Only the first access to a field can reveal stale state. */
     final class Life {
         private final String process;
         private final Set<String> used;
@@ -82,7 +84,7 @@ final class StaticsWatch {
         copiedClasses.add(className);
     }
 
-    /** A sentence for each such field. */
+    /** Returns a warning for each suspicious field. */
     List<String> warnings() {
         Stream<String> ofCopies = emptyInTest.stream()
                 .filter(field -> copiedClasses.contains(field.substring(0, field.lastIndexOf('.'))))

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Starts a process, injects its faults, and restarts it after a crash or a failure, as Kubernetes would. */
+/**
+ * Manages the lifecycle of one simulated process. The supervisor starts the process, injects faults into it, and
+ * restarts it after a crash or failure, as Kubernetes would.
+ */
 final class Supervisor {
 
     static final long RESTART_NANOS = Nanos.ofSeconds(1);
@@ -23,15 +26,15 @@ final class Supervisor {
     /** A process that fails this often without a fault in between has a bug. */
     private static final int MAX_FAILURES = 5;
 
-    /** The kinds of processes. Only an application's machine gets network faults, and restarts. */
+    /** The kinds of processes. Only application processes are subject to network faults and are restarted. */
     enum Role {
         APPLICATION, FEED, TEST, DATABASE
     }
 
     /**
-     * A fault without its time.
+     * What a fault does, independent of when it is injected.
      *
-     * @param losesResponse whether the process must not see the response that the fault has waited for
+     * @param losesResponse whether to drop the response that triggered the fault
      */
     record Effect(Runnable action, boolean losesResponse) {
 
@@ -94,7 +97,7 @@ final class Supervisor {
         return machine.running();
     }
 
-    /** Whether its main method has returned, or it was stopped or killed for good. */
+    /** Returns whether the process has exited normally, or was stopped or killed with no restart pending. */
     boolean hasFinished() {
         return !isRunning() && (isHeldDown || machine.exitStatus() == 0);
     }
@@ -207,12 +210,12 @@ final class Supervisor {
         run.world().network().partitionFor(List.of(machine), others, nanos);
     }
 
-    /** Injects a fault at the next such moment before a deadline. */
+    /** Injects a fault when the process next reaches the given point, if that happens before the deadline. */
     void at(Moment moment, Effect effect, long deadlineNanos) {
         triggers.add(new Trigger(moment, effect, deadlineNanos));
     }
 
-    /** Injects a fault after {@code skipped} such moments have passed. */
+    /** Injects a fault at the given point, after skipping {@code skipped} occurrences. */
     void at(Moment moment, int skipped, Effect effect, long deadlineNanos) {
         at(moment, skipped == 0 ? effect : new Effect(() -> at(moment, skipped - 1, effect, deadlineNanos), false),
                 deadlineNanos);
@@ -223,7 +226,7 @@ final class Supervisor {
         for (Trigger trigger : triggers) {
             if (trigger.moment == moment && run.world().nowNanos() < trigger.deadlineNanos) {
                 triggers.remove(trigger);
-                // This event comes before the one that sends the output of the turn.
+                // This event runs before the event that sends the output of the current event loop iteration.
                 run.world().in(0, trigger.effect.action);
                 return trigger.effect.losesResponse;
             }

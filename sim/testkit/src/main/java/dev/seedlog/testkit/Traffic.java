@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The acknowledgements that the processes have received and the commits that they have sent, in one order. */
+/**
+ * Records the order in which application processes receive produce acknowledgements and send offset commits.
+ * {@link PipelineAssert#commitsAfterOutput} uses this order to detect offsets that were committed too early.
+ */
 final class Traffic {
 
     /**
