@@ -6,6 +6,6 @@ import dev.seedlog.record.RecordBatch;
 @FunctionalInterface
 interface BatchVisitor {
 
-    /** A complete batch with a valid checksum. It is only valid during the call. */
+    /** Receives a complete batch with a valid checksum. The batch may only be used during this call. */
     void onBatch(RecordBatch batch);
 }

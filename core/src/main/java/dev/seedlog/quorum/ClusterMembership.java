@@ -10,8 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which side is wrong when a controller rejects this node's cluster id. A new node stops at once. A node with
- * metadata stops only if a majority of the voters rejects it and none accepts it: then its own id is damaged.
+ * Decides whether this node must stop when a controller rejects its cluster id. Either side may have the wrong id.
+ *
+ * <p>A new node, which has no metadata yet, stops on the first rejection. A node with metadata stops only when a
+ * majority of the voters have rejected the id, which indicates that the local id is corrupt. Once any controller has
+ * accepted the id, rejections are only logged.
  */
 final class ClusterMembership {
 
@@ -26,7 +29,7 @@ final class ClusterMembership {
 
     /**
      * @param voters the number of voters in this node's metadata
-     * @param stop ends the node for a reason
+     * @param stop stops the node with the given error message
      */
     ClusterMembership(String clusterId, IntSupplier voters, Consumer<String> stop) {
         this.clusterId = clusterId;
@@ -34,12 +37,12 @@ final class ClusterMembership {
         this.stop = stop;
     }
 
-    /** This node has metadata of a cluster. */
+    /** Records that the local metadata log is not empty, so this node is not new. */
     void onMetadataFound() {
         hasMetadata = true;
     }
 
-    /** The controller at an address has accepted the cluster id of a request, or has rejected it. */
+    /** Records whether the controller at the given address accepted the cluster id in a request. */
     void onResponse(HostPort from, boolean accepts) {
         isAccepted |= accepts;
         if (accepts) {

@@ -8,7 +8,10 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 
-/** The cluster as a controller knows it ({@code kafka.controller:type=KafkaController}). */
+/**
+ * Reports a controller's cluster-wide metrics, such as broker and partition counts
+ * ({@code kafka.controller:type=KafkaController}).
+ */
 final class ClusterMetrics {
 
     private final MetadataQuorum quorum;

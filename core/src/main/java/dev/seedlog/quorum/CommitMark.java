@@ -10,11 +10,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offset below which this replica's metadata log is both committed and flushed. A restarted replica never drops
- * these records, and knows that its log is damaged if one is missing.
+ * Persists the offset below which the local metadata log is both committed and flushed. After a restart, the replica
+ * never truncates records below this offset, and treats the log as corrupt if any of them is missing.
  *
- * <p>The file is overwritten with each commit and never flushed. It survives a kill. After a power failure it may be
- * older or invalid, and the checkpoint of high watermarks remains as a lower bound. Kafka ignores it.
+ * <p>The file is overwritten on every commit but never flushed, so it survives a process crash but may be stale or
+ * invalid after a power failure. In that case the high watermark checkpoint still provides a lower bound. Apache Kafka
+ * ignores the file.
  */
 final class CommitMark {
 
@@ -22,7 +23,7 @@ final class CommitMark {
     static final String FILE = ".seedlog_committed";
 
     private static final int SIZE_BYTES = 2 * Long.BYTES;
-    /** The file has the offset and its product with this odd number, which reveals a torn write. */
+    /** The file stores the offset, followed by the offset multiplied by this odd number, to detect torn writes. */
     private static final long CHECK_FACTOR = 0x9E3779B97F4A7C15L;
 
     private final Disk disk;
@@ -30,7 +31,7 @@ final class CommitMark {
     private @Nullable DiskFile file;
     private long offset;
 
-    /** Continues the mark in a log's directory. */
+    /** Loads the current offset from the given metadata log directory. */
     CommitMark(Disk disk, String directory) {
         this.disk = disk;
         this.path = directory + "/" + FILE;
@@ -38,9 +39,9 @@ final class CommitMark {
     }
 
     /**
-     * The offset in a log's directory; 0 if the file is missing or invalid.
+     * Returns the offset stored in the given directory, or 0 if the file is missing or invalid.
      *
-     * @param ending the suffix of a file that was set aside; empty for the one in use
+     * @param ending the suffix of a quarantined file, or an empty string for the live file
      */
     static long read(Disk disk, String directory, String ending) {
         byte[] bytes = SmallFiles.read(disk, directory + "/" + FILE + ending);
@@ -52,7 +53,7 @@ final class CommitMark {
         return found > 0 && content.getLong(Long.BYTES, ByteOrder.BIG_ENDIAN) == found * CHECK_FACTOR ? found : 0;
     }
 
-    /** The content of the file. */
+    /** Returns the file contents for the given offset. */
     static byte[] encode(long offset) {
         UnsafeBuffer content = new UnsafeBuffer(new byte[SIZE_BYTES]);
         content.putLong(0, offset, ByteOrder.BIG_ENDIAN);
@@ -60,7 +61,7 @@ final class CommitMark {
         return content.byteArray();
     }
 
-    /** Writes the offset if it is higher than the last one. */
+    /** Writes the offset if it is higher than the stored offset. */
     void advanceTo(long committedOffset) {
         if (committedOffset <= offset) {
             return;

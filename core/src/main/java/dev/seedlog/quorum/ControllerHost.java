@@ -26,8 +26,12 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Runs the controller while this node leads the quorum. It first loads snapshot and log, a bounded part per turn, and
- * accepts commands when all of that is committed.
+ * Runs the controller state machine while this node is the leader of the metadata quorum.
+ *
+ * <p>A new leader must know every decision of its predecessors before it makes its own. After an election, this class
+ * therefore replays the latest snapshot and the rest of the log into the controller. Only a bounded part of the log is
+ * read per event loop iteration, so that other work can continue. The controller accepts commands once all replayed
+ * records are committed. If the controller fails to start, the node resigns as the quorum leader.
  */
 public final class ControllerHost implements ControllerGateway {
 
@@ -46,16 +50,18 @@ public final class ControllerHost implements ControllerGateway {
     private final Timer next;
     private final long lingerNanos;
     private final Timer linger;
+    /** Commands that are waiting for the linger timer. */
     private final ArrayDeque<Runnable> gathered = new ArrayDeque<>();
+    /** The offset of the next record to replay into the controller. */
     private long loadedOffset;
-    /** The leader that this node has followed last; -1 if it has followed none since it was the leader itself. */
+    /** The id of the leader that this node last followed, or -1 if it has not been a follower since it last led. */
     private int followedId = -1;
 
     /**
      * Creates an inactive controller.
      *
-     * @param lingerNanos the time for which commands are collected, so that one write and one flush serve all of them
-     *     ({@code controller.quorum.append.linger.ms}); 0 disables this
+     * @param lingerNanos how long to accumulate commands so that they share one write and one flush
+     *     ({@code controller.quorum.append.linger.ms}); 0 disables the delay
      */
     ControllerHost(ShardEnv env, RaftDriver driver, BatchBuilder builder, RecordReader recordReader,
             Controller controller, long lingerNanos) {
@@ -73,7 +79,7 @@ public final class ControllerHost implements ControllerGateway {
         this.next = env.timers().create("controller load", () -> driver.guarded(this::load));
     }
 
-    /** Starts the controller if this node leads the epoch, and otherwise ends it. */
+    /** Starts the controller if this node became the leader, and stops the controller otherwise. */
     void onRole(RaftRole role, int epoch, int leaderId) {
         if (role == RaftRole.LEADER) {
             controller.succeed(followedId, driver.settings().timeouts().fetchNanos());
@@ -105,7 +111,7 @@ public final class ControllerHost implements ControllerGateway {
             return;
         }
         if (loadedOffset < driver.log().logStartOffset()) {
-            // Retention has deleted these records, because a newer snapshot has them.
+            // Retention deleted the next records while we were loading. Start again from the newer snapshot.
             begin(host.epoch());
             return;
         }
@@ -134,7 +140,7 @@ public final class ControllerHost implements ControllerGateway {
         }
     }
 
-    /** The high watermark has advanced, and all metadata listeners were called. */
+    /** Passes a new high watermark to the controller. The metadata listeners must have been notified first. */
     void committed(long highWatermark) {
         log.highWatermark(highWatermark);
         if (host.state() != MachineState.IDLE) {
@@ -150,7 +156,7 @@ public final class ControllerHost implements ControllerGateway {
         }
     }
 
-    /** This node is no longer the leader. */
+    /** Stops the controller because this node is no longer the leader. */
     void end() {
         next.stop();
         linger.stop();
@@ -174,7 +180,7 @@ public final class ControllerHost implements ControllerGateway {
         submit(active -> active.command(call, request, version), timeoutMs, reply, call.api() == Api.BROKER_HEARTBEAT);
     }
 
-    /** Submits a command of this node, not of a client. */
+    /** Submits an internal command, which originates on this node rather than in a client request. */
     public <A> void submit(Function<Controller, Command<MetadataRecord, A>> command, long timeoutMs,
             Reply<A> reply) {
         submit(command, timeoutMs, reply, false);
@@ -200,7 +206,7 @@ public final class ControllerHost implements ControllerGateway {
         gathered.add(decision);
     }
 
-    /** Reports the commands, and what the active controller knows of its clients. */
+    /** Reports command metrics. The active controller also reports on sessions, quotas, budgets and the balancer. */
     void report(MetricReport report) {
         metrics.report(report);
         failures.report(report);

@@ -9,8 +9,9 @@ import dev.seedlog.metric.MetricReport;
 import dev.seedlog.wire.ErrorCode;
 
 /**
- * The commands that a controller has decided. Kafka's controller has a queue of events; here a command only waits to be
- * decided together with others ({@code controller.quorum.append.linger.ms}).
+ * Measures the wait time, processing time and timeouts of controller commands. The metric names refer to the Kafka
+ * controller's event queue. Seedlog has no such queue: a command waits only to be batched with other commands
+ * ({@code controller.quorum.append.linger.ms}).
  */
 final class ControllerMetrics {
 
@@ -30,7 +31,7 @@ final class ControllerMetrics {
         this.decisions = new MetricHistogram(MS_PER_MICRO, clock::nanoTime);
     }
 
-    /** Measures a command, from now until it is decided. */
+    /** Wraps a command to measure how long it waits, starting now, and how long it runs. */
     Runnable measured(Runnable command) {
         long submitted = clock.workNanos();
         return () -> {
@@ -42,7 +43,7 @@ final class ControllerMetrics {
         };
     }
 
-    /** Counts a command that is not committed within its timeout. */
+    /** Wraps a reply to count commands that time out before they are committed. */
     <A> Reply<A> counted(Reply<A> reply, boolean isHeartbeat) {
         return new Reply<>() {
             @Override

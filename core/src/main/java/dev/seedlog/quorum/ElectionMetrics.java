@@ -13,8 +13,9 @@ import dev.seedlog.metric.MetricReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the elections of leaders outside the ISR ({@code kafka.controller:type=ControllerStats}). Every controller
- * counts them, also if another one has decided them.
+ * Counts partition leader elections that chose a replica outside the ISR
+ * ({@code kafka.controller:type=ControllerStats}). Every controller counts these elections, regardless of which
+ * controller performed them.
  */
 final class ElectionMetrics {
 
@@ -26,7 +27,7 @@ final class ElectionMetrics {
         this.eligible = new Meter("elections", clock::nanoTime);
     }
 
-    /** Counts the elections in a change. The first image after the start has those of earlier processes. */
+    /** Counts the elections in a metadata delta. Skips the first image, whose elections predate this process. */
     void count(MetadataDelta delta) {
         if (delta.before().isEmpty()) {
             return;

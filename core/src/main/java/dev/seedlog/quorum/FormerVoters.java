@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers the static voters that a replica had before {@code controller.quorum.voters} was changed or removed. With
- * static voters, only {@code quorum-state} contains them.
+ * Recovers the static voter set that was in use before {@code controller.quorum.voters} was changed or removed. Static
+ * voters are not stored in the metadata log, so the {@code quorum-state} file is the only record of them.
  */
 final class FormerVoters {
 
@@ -25,7 +25,7 @@ final class FormerVoters {
     }
 
     /**
-     * The static voters in {@code quorum-state}; empty with dynamic voters and for a new replica.
+     * Returns the static voter ids in {@code quorum-state}. The list is empty for a dynamic quorum or a new replica.
      *
      * @throws CorruptFileException if the file is invalid
      */
@@ -39,7 +39,10 @@ final class FormerVoters {
         }
     }
 
-    /** The voters of a replica whose configuration has none. If it was the only voter, it still is. */
+    /**
+     * Returns the configured static voters. If none are configured but this node used to be the only static voter, it
+     * remains the only voter.
+     */
     static VoterSet restored(Disk disk, LogDirectory directory, QuorumSettings settings) {
         if (settings.staticVoters().size() > 0 || !ids(disk, directory).equals(List.of(settings.nodeId()))) {
             return settings.staticVoters();
@@ -49,7 +52,7 @@ final class FormerVoters {
         return onlyLocal(settings);
     }
 
-    /** Whether this node was the only voter, and its configuration has added others. */
+    /** Returns whether this node used to be the only voter and the configuration now lists additional voters. */
     static boolean wasSoleVoter(Disk disk, LogDirectory directory, QuorumSettings settings) {
         VoterSet voters = settings.staticVoters();
         boolean hasGrown = voters.size() > 1 && voters.voter(settings.nodeId()) != null

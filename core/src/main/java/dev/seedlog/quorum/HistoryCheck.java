@@ -16,27 +16,30 @@ import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies that a leader has the metadata that this replica has committed.
+ * Verifies that a quorum leader has the metadata that this replica knows to be committed.
  *
- * <p>Raft compares logs by offsets and epochs, which is only sound while a majority keeps its disks. Controllers that
- * were formatted again, or restored from old copies, write other records with the same offsets and epochs. So a replica
- * first fetches its own last committed batch from a leader, and compares the checksums. This probe is a fetch without a
- * replica id: it acknowledges nothing, and Kafka's controllers serve it, too.
+ * <p>Raft compares logs by offset and epoch, which is only sound as long as a majority of the voters keep their data.
+ * Controllers that were reformatted or restored from old backups write different records with the same offsets and
+ * epochs. To detect such a conflicting history, a replica sends a probe before it follows a leader: it fetches its own
+ * last committed batch from the leader and compares the checksums.
+ *
+ * <p>The probe is an ordinary Fetch request without a replica id, so it acknowledges no records and also works against
+ * Apache Kafka controllers.
  */
 final class HistoryCheck {
 
     /** The result of a probe. */
     enum Verdict {
-        /** The leader has the batch, or has replaced it by a snapshot, which {@link SnapshotLineage} checks. */
+        /** The leader has the batch, or a snapshot that covers it. {@link SnapshotLineage} checks the snapshot. */
         SAME,
-        /** The leader lacks the batch. */
+        /** The leader is missing the batch, so its history conflicts with the local log. */
         OTHER,
-        /** The peer does not lead, or leads an old epoch. */
+        /** The probe was inconclusive: the peer is not the leader, or is the leader of an old epoch. */
         UNKNOWN
     }
 
     /**
-     * A fetch of one committed batch.
+     * A fetch request for one committed batch, with the expected result.
      *
      * @param checksum the checksum of this replica's batch
      * @param isOfOldEpoch whether this replica knows a later epoch than the leader's
@@ -56,14 +59,20 @@ final class HistoryCheck {
         this.reader = reader;
     }
 
-    /** Whether the kernel ignores this leader: it has an older epoch, or another id in the same one. */
+    /**
+     * Returns whether the Raft kernel ignores this leader, either because the leader's epoch is stale or because the
+     * kernel knows a different leader for the same epoch.
+     */
     boolean isIgnored(LeaderInfo leader) {
         QuorumState known = kernel.quorumState();
         return leader.leaderId() >= 0 && (leader.epoch() < known.epoch()
                 || leader.epoch() == known.epoch() && known.hasLeader() && leader.leaderId() != known.leaderId());
     }
 
-    /** The probe for the leader of an epoch; null if the log has no committed batch that this leader must have. */
+    /**
+     * Builds a probe for the leader of the given epoch. Returns null if the local log contains no committed batch that
+     * this leader is required to have.
+     */
     @Nullable Probe probe(int leaderEpoch) {
         long start = view.startOffset();
         long committedEnd = Math.min(kernel.highWatermark(), view.end().offset());
@@ -71,7 +80,7 @@ final class HistoryCheck {
         if (committedEnd <= start || end <= start && start > 0) {
             return null;
         }
-        // If the whole log is of later epochs, its first batch contradicts whatever that leader has committed.
+        // If every local batch is from a later epoch, the first batch conflicts with anything that leader committed.
         long offset = Math.max(0, end - 1);
         QuorumObserver.CommittedBatch batch = reader.batchAt(offset);
         return new Probe(new RaftRequest.Fetch(clusterId, ReplicaKey.NONE, leaderEpoch, offset,
@@ -80,8 +89,9 @@ final class HistoryCheck {
     }
 
     /**
-     * Judges the response to a probe. The leader of a current epoch has all committed records (Raft, section 5.4). The
-     * leader of an old one has those up to its epoch, provided that it has committed a record of its own.
+     * Evaluates the response to a probe. A current leader must have all committed records (Raft, section 5.4). The
+     * leader of an old epoch must have the committed records up to that epoch, provided that it has committed a record
+     * of its own.
      */
     static Verdict judge(Probe probe, RaftResponse response) {
         if (!(response instanceof RaftResponse.Fetch fetch) || fetch.error() != ErrorCode.NONE
@@ -95,7 +105,7 @@ final class HistoryCheck {
         return probe.isOfOldEpoch() ? Verdict.UNKNOWN : Verdict.SAME;
     }
 
-    /** Whether the snapshot and the probed record cannot be in one log, where epochs never decrease. */
+    /** Returns whether the snapshot conflicts with the probed record, given that epochs never decrease in a log. */
     private static boolean contradicts(SnapshotId snapshot, RaftRequest.Fetch probe) {
         return snapshot.endOffset() > probe.fetchOffset() ? snapshot.epoch() < probe.lastFetchedEpoch()
                 : snapshot.epoch() > probe.lastFetchedEpoch();

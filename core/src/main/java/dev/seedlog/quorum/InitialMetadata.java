@@ -20,11 +20,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a newly formatted metadata directory.
+ * The contents of a newly formatted metadata directory.
  *
- * @param voters the first dynamic voters; empty if the voters are static, or if this node joins a running quorum
- * @param isProvisional whether this static voter may have lost its disk, and asks the other voters before it votes
- * @param records the first records of the cluster
+ * @param voters the initial dynamic voters; empty if the voters are static or this node joins a running quorum
+ * @param isProvisional whether this static voter may have lost its disk, and so must query the other voters before it
+ *     votes
+ * @param records the cluster's bootstrap records
  */
 public record InitialMetadata(VoterSet voters, boolean isProvisional, List<MetadataRecord> records) {
 
@@ -33,7 +34,10 @@ public record InitialMetadata(VoterSet voters, boolean isProvisional, List<Metad
         records = List.copyOf(records);
     }
 
-    /** The content with which a controller formats an empty directory when it starts; null if it must not. */
+    /**
+     * Returns the contents to write when a controller starts with an empty metadata directory, or null if the
+     * controller must not format the directory automatically.
+     */
     public static @Nullable InitialMetadata atStart(NodeConfig node, QuorumSettings settings, Uuid directoryId,
             List<MetadataRecord> credentials) {
         List<MetadataRecord> records = new ArrayList<>(BootstrapRecords.checkpoint(ClusterFeatures.LATEST));
@@ -45,9 +49,9 @@ public record InitialMetadata(VoterSet voters, boolean isProvisional, List<Metad
     }
 
     /**
-     * The records of {@code seedlog.format.scram.credentials}.
+     * Parses {@code seedlog.format.scram.credentials} into metadata records.
      *
-     * @param random makes the salts
+     * @param random generates the salts
      * @throws ConfigException if a credential is malformed
      */
     public static List<MetadataRecord> credentials(NodeConfig node, RandomSource random) {
@@ -61,13 +65,16 @@ public record InitialMetadata(VoterSet voters, boolean isProvisional, List<Metad
         }
     }
 
-    /** Whether a voter is configured as a cluster of one node, so that waiting for other nodes would be in vain. */
+    /** Returns whether the configuration describes a single-node cluster, which has no other nodes to wait for. */
     private static boolean isWholeCluster(NodeConfig node) {
         return MetadataBootstrap.isSoleVoter(node) && node.has(ProcessRole.BROKER)
                 && node.config().getInt(BrokerConfigKeys.OFFSETS_TOPIC_REPLICATION_FACTOR) == 1;
     }
 
-    /** The content for the only voter of a new cluster. A static voter is in the configuration instead. */
+    /**
+     * Returns the contents for the only voter of a new cluster. The voter set is left empty for a static voter, because
+     * static voters come from the configuration.
+     */
     public static InitialMetadata ofSoleVoter(QuorumSettings settings, Uuid directoryId, List<MetadataRecord> records) {
         Voter self = Voter.of(new ReplicaKey(settings.nodeId(), directoryId), settings.endpoints());
         return new InitialMetadata(settings.staticVoters().size() == 0 ? new VoterSet(List.of(self)) : VoterSet.EMPTY,

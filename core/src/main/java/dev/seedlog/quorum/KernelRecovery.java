@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Restores the Raft kernel of a replica from its log directory: voters, kraft.version, epoch and vote. */
+/** Restores the Raft kernel's persistent state from disk: the voters, kraft.version, epoch and vote. */
 final class KernelRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(KernelRecovery.class);
@@ -34,7 +34,7 @@ final class KernelRecovery {
     private final PartitionLog log;
     private final QuorumState persisted;
 
-    /** Creates a recovery from a metadata log that is open. */
+    /** Reads the persisted epoch and vote. The metadata log must already be open. */
     KernelRecovery(ShardEnv env, LogDirectory directory, QuorumSettings settings, RecordReader recordReader,
             SnapshotStore snapshots, PartitionLog log) {
         this.env = env;
@@ -47,9 +47,9 @@ final class KernelRecovery {
     }
 
     /**
-     * Reads epoch and vote. A node that is no controller has never voted, so it needs neither.
+     * Reads the epoch and vote. A broker-only node never votes, so it can ignore a corrupt {@code quorum-state} file.
      *
-     * @throws CorruptFileException if the file is corrupt, or the log has an epoch that this replica never knew
+     * @throws CorruptFileException if a controller's file is corrupt, or the log contains a later epoch than the file
      */
     private QuorumState readState() {
         QuorumState state;
@@ -70,7 +70,7 @@ final class KernelRecovery {
         return state;
     }
 
-    /** The voter sets and kraft.versions in the latest snapshot and the log after it. */
+    /** Reads the voter sets and kraft.version levels from the latest snapshot and the log that follows it. */
     ControlHistory controls(MetadataLogReader reader) {
         ControlHistory controls = new ControlHistory(FormerVoters.restored(env.disk(), directory, settings));
         MetadataRepair.formerControls(env.disk(), recordReader, log.directory())
@@ -92,7 +92,7 @@ final class KernelRecovery {
         return controls;
     }
 
-    /** The reason why the replica cannot find its voters; null if it can. */
+    /** Returns an error message if the replica has no way to locate the voters, or null otherwise. */
     @Nullable String problemWith(ControlHistory controls) {
         boolean lost = controls.lastVoters().size() == 0 && settings.contacts().bootstrapServers().isEmpty();
         List<Integer> former = lost ? FormerVoters.ids(env.disk(), directory) : List.of();
@@ -100,7 +100,7 @@ final class KernelRecovery {
                 + " was formatted: set it to what the other controllers have; the ids of its voters were " + former;
     }
 
-    /** The kernel in the epoch that the replica knew last. */
+    /** Creates the kernel, starting in the last epoch that the replica knew. */
     RaftKernel kernel(ControlHistory controls) {
         RaftIdentity identity = new RaftIdentity(settings.clusterId(),
                 new ReplicaKey(settings.nodeId(), directory.requireDirectoryId()), settings.endpoints());

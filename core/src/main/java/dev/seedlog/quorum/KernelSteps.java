@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the Raft kernel from being reentered. It runs one step at a time, and queues the events that the effects of a
- * step cause. Callbacks run between steps, so they may append.
+ * Prevents reentrant calls into the Raft kernel. A step passes one input to the kernel and executes the resulting
+ * effects. Any inputs that those effects produce are queued until the step is complete. Callbacks run between steps, so
+ * they can safely append to the log.
  */
 final class KernelSteps {
     private static final Logger LOG = LoggerFactory.getLogger(KernelSteps.class);
@@ -36,7 +37,7 @@ final class KernelSteps {
         this.timer = env.timers().create("raft", onDeadline);
     }
 
-    /** Queues an event. Returns false during a step: the running loop then takes it. */
+    /** Queues an input. Returns false if a step is in progress, in which case the running loop will process it. */
     boolean add(RaftInput input) {
         inputs.add(input);
         return !isStepping;

@@ -6,7 +6,7 @@ import dev.seedlog.metric.MetricHistogram;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 
-/** Metrics of applied metadata and of metadata snapshots. */
+/** Collects metrics on applying metadata batches and on loading and writing snapshots. */
 final class LoaderMetrics {
 
     private static final String DOMAIN = "kafka.server";
@@ -37,13 +37,13 @@ final class LoaderMetrics {
         loadedSnapshots++;
     }
 
-    /** A snapshot is written. */
+    /** Records that a snapshot of the given size is being written. */
     void written(long bytes) {
         snapshotBytes = bytes;
         snapshotNanos = clock.nanoTime();
     }
 
-    /** Reports them. The age of the last snapshot is that of the process before it has written one. */
+    /** Reports the metrics. Until the first snapshot is written, the snapshot age is measured from startup. */
     void report(MetricReport report) {
         report.add(MetricName.of(DOMAIN, "BrokerMetadataListener", "MetadataBatchProcessingTimeUs"), batchMicros);
         report.add(MetricName.of(DOMAIN, "BrokerMetadataListener", "MetadataBatchSizes"), batchRecords);

@@ -31,14 +31,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the first records of a cluster from {@code bootstrap.checkpoint}. Also formats an empty directory if this node
- * has no quorum settings, so that a single node starts without a format command.
+ * Reads the bootstrap records, which initialize a new cluster's metadata log, from {@code bootstrap.checkpoint}. Also
+ * formats an empty metadata directory where that is allowed, so that, for example, a single node without quorum
+ * settings can start without the format command.
  *
- * <p>With {@code controller.quorum.voters}, voters are static and kraft.version is 0. Otherwise kraft.version is 1, and
- * a snapshot at offset 0 contains it and the first voters, as after Kafka's format command.
+ * <p>If {@code controller.quorum.voters} is set, the voters are static and kraft.version is 0. Otherwise kraft.version
+ * is 1, and a snapshot at offset 0 stores that version and the initial voters. Kafka's format command produces the same
+ * layout.
  *
- * <p>Kafka 4.4 writes the first records into that snapshot instead of {@code bootstrap.checkpoint} (KIP-1170).
- * This class reads both forms. It writes the older one, which all releases of Kafka and Seedlog can read.
+ * <p>Kafka 4.4 writes the bootstrap records into that snapshot instead of {@code bootstrap.checkpoint} (KIP-1170). This
+ * class reads both layouts. It writes the older layout, which all releases of Kafka and Seedlog can read.
  */
 public final class MetadataBootstrap {
 
@@ -70,9 +72,10 @@ public final class MetadataBootstrap {
     }
 
     /**
-     * Checks before anything is written that this node may start with its metadata directory. A node cannot tell a new
-     * disk from a lost one. A static voter with an empty disk could elect a leader that lacks committed records, and a
-     * sole voter would found a new cluster beside the nodes that have joined it.
+     * Checks, before anything is written, that this node may start with its metadata directory. A node cannot tell
+     * whether an empty disk is new or replaces a lost disk. A static voter that lost its data could help elect a leader
+     * that is missing committed records. A sole voter would bootstrap a second cluster alongside the nodes of the
+     * original cluster.
      *
      * @throws ConfigException if the directory is empty and only an operator may format it
      */
@@ -91,7 +94,7 @@ public final class MetadataBootstrap {
                 + ". If this node has lost its disk, see specs/guides/repair.md, \"A lost disk\"");
     }
 
-    /** Whether this node is a controller, and its configuration names no other one. */
+    /** Returns whether this node is a controller whose configuration lists no other controllers. */
     public static boolean isSoleVoter(NodeConfig node) {
         if (!node.has(ProcessRole.CONTROLLER)) {
             return false;
@@ -101,7 +104,7 @@ public final class MetadataBootstrap {
                 : voters.size() == 1 && voters.get(0).id() == node.nodeId();
     }
 
-    /** The addresses of other controllers in the configuration; empty only if this is the only one. */
+    /** Returns the configured addresses of the other controllers. Empty only if this node is the sole controller. */
     public static List<HostPort> otherControllers(NodeConfig node) {
         List<HostPort> others = new ArrayList<>();
         for (QuorumVoter voter : node.voters()) {
@@ -117,7 +120,7 @@ public final class MetadataBootstrap {
         return others;
     }
 
-    /** Whether all configured controllers are this node's own port. */
+    /** Returns whether every bootstrap server address refers to one of this node's own controller listeners. */
     private static boolean isOnly(NodeConfig node) {
         return node.bootstrapControllers().stream().allMatch(at -> isOwn(node, at));
     }
@@ -128,11 +131,11 @@ public final class MetadataBootstrap {
     }
 
     /**
-     * Reads the first records, and formats the directory before that if necessary.
+     * Reads the bootstrap records, formatting the directory first if necessary.
      *
      * @param directory the metadata log directory, which is open
-     * @param initial the content for an empty directory; null if it must not be formatted
-     * @param onReady receives the records, in this turn or a later one, when everything is durable
+     * @param initial the contents to write to an empty directory; null if the directory must not be formatted
+     * @param onReady receives the records once all writes are durable, possibly before this method returns
      * @param onFailure receives the reason why the node cannot start
      */
     public static void prepare(ShardEnv env, LogDirectory directory, Codecs codecs, @Nullable InitialMetadata initial,
@@ -156,7 +159,7 @@ public final class MetadataBootstrap {
                 records = initial.records();
                 format(initial);
             } else {
-                // As in Kafka if the file is missing. The records are only used if the log is empty.
+                // Use the defaults, as Kafka does when the file is missing. They only matter if the log is empty.
                 onReady.accept(BootstrapRecords.withoutCheckpoint());
             }
         } catch (DiskException e) {
@@ -166,13 +169,16 @@ public final class MetadataBootstrap {
         }
     }
 
-    /** Takes the records of the snapshot at offset 0, and returns whether it has any. */
+    /** Loads the bootstrap records from the snapshot at offset 0, and returns whether there were any. */
     private boolean readFirstSnapshot() {
         records = env.disk().exists(firstSnapshot()) ? read(firstSnapshot()) : List.of();
         return !records.isEmpty();
     }
 
-    /** The snapshot gets the voters if it lacks them. It keeps its records, because no other file has them yet. */
+    /**
+     * Adds the initial voters to the bootstrap snapshot if they are missing. The rewritten snapshot keeps the bootstrap
+     * records, because no other file contains them yet.
+     */
     private void startFromSnapshot() {
         if (initial != null && initial.voters().size() > 0 && isUnused(env.disk(), directory.path())
                 && !new SnapshotReader(env.disk(), recordReader).readControls(firstSnapshot()).hasVoters()) {
@@ -187,7 +193,7 @@ public final class MetadataBootstrap {
         return QuorumOpening.path(directory) + "/" + SnapshotId.BOOTSTRAP.fileName();
     }
 
-    /** Only an empty log needs the records, so a used one outlives their damage. */
+    /** Reads the bootstrap records. Only an empty log needs them, so corruption is ignored once the log is in use. */
     private List<MetadataRecord> read(String path) {
         try {
             return new SnapshotReader(env.disk(), recordReader).read(path, 0).records();
@@ -201,8 +207,8 @@ public final class MetadataBootstrap {
     }
 
     /**
-     * Whether the metadata log has no records. An interrupted format command may have left the snapshot at offset 0,
-     * or the marker of a provisional voter.
+     * Returns whether the metadata log has never been used. Ignores the files that formatting, even if interrupted, may
+     * have left: the snapshot at offset 0 and a provisional voter's repair marker.
      */
     public static boolean isUnused(Disk disk, String directory) {
         String partition = directory + "/" + QuorumOpening.PARTITION;
@@ -210,7 +216,7 @@ public final class MetadataBootstrap {
                 name -> name.startsWith(SnapshotId.BOOTSTRAP.fileName()) || name.startsWith(MetadataRepair.MARKER));
     }
 
-    /** Whether the directory was formatted as an observer's, and the node has not joined a quorum yet. */
+    /** Returns whether the directory was formatted without initial voters and the node has not yet joined a quorum. */
     private boolean lacksVoters() {
         return isUnused(env.disk(), directory.path()) && !env.disk().exists(firstSnapshot());
     }

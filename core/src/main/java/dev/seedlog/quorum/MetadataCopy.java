@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The usable part of the files of a metadata log: the newest valid snapshot, and the valid batches that continue it
- * without a gap. Reading changes no file.
+ * Finds the usable part of a possibly corrupt metadata log: the newest valid snapshot, plus the valid batches that
+ * follow the snapshot without a gap. No files are modified.
  */
 final class MetadataCopy {
 
@@ -38,7 +38,7 @@ final class MetadataCopy {
     private long lastTimestampMs = -1;
     private @Nullable CorruptFileException damagedSnapshot;
     private @Nullable CorruptFileException damagedSegment;
-    /** The offset of the batch that is read next, whether it continues the snapshot or not. */
+    /** The offset of the next batch to scan, whether or not that batch is usable. */
     private long scannedOffset;
     private long damagedOffset = Long.MAX_VALUE;
 
@@ -52,7 +52,7 @@ final class MetadataCopy {
     /**
      * Reads the files in a log's directory.
      *
-     * @param ending the suffix of files that were set aside together; empty for those in use
+     * @param ending the suffix shared by a set of quarantined files, or an empty string for the live files
      * @param verifyFrom segments from this offset on are verified even if the snapshot covers them
      * @param visitor receives the usable batches after the snapshot
      */
@@ -134,10 +134,10 @@ final class MetadataCopy {
     }
 
     /**
-     * Checks that the files have no damage other than that of a crash.
+     * Checks that the files are intact, apart from incomplete writes that a crash can leave behind.
      *
      * @param committedOffset the offset below which the log was committed and flushed
-     * @throws CorruptFileException if they have
+     * @throws CorruptFileException if the newest snapshot is corrupt, or committed records are corrupt or missing
      */
     void requireWhole(long committedOffset) {
         if (damagedSnapshot != null) {
@@ -153,7 +153,7 @@ final class MetadataCopy {
         }
     }
 
-    /** The snapshot that the batches continue, or {@link SnapshotId#NONE}. */
+    /** The snapshot that precedes the usable batches, or {@link SnapshotId#NONE}. */
     SnapshotId snapshot() {
         return snapshot;
     }

@@ -8,11 +8,11 @@ import dev.seedlog.metadata.MetadataImage;
 public interface MetadataListener {
 
     /**
-     * The metadata has changed. Called in the order of commits, and before the controller responds to the requests of
-     * the same commit.
+     * Called when the committed metadata changes. Calls occur in commit order, and before the controller responds to
+     * the requests that caused the change.
      *
      * @param image the new metadata
-     * @param delta the difference from the image of the last call, at first from the empty image
+     * @param delta the changes since the previous call; on the first call, the changes from the empty image
      */
     void onMetadata(MetadataImage image, MetadataDelta delta);
 }

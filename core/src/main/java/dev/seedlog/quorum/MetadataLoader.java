@@ -19,8 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the committed records of the metadata log, publishes the images, and writes snapshots after a number of bytes
- * or an interval.
+ * Builds metadata images from the committed records of the metadata log, and publishes them to the rest of the node.
+ *
+ * <p>Nothing is published until the replica has caught up with the quorum, so that a restarted node does not act on an
+ * outdated image. The loader also writes a snapshot whenever the byte or time threshold in {@link SnapshotPolicy} is
+ * reached, but never in the middle of a metadata transaction.
  */
 public final class MetadataLoader {
 
@@ -37,9 +40,13 @@ public final class MetadataLoader {
     private final ImageLoader loader;
     private final Timer interval;
     private final LoaderMetrics metrics;
+    /** The size of the batches applied since {@link #lastSnapshot}. */
     private long bytesSinceSnapshot;
+    /** Whether there are applied changes that have not been published. */
     private boolean changed;
+    /** Whether a snapshot write is in progress. */
     private boolean writing;
+    /** The snapshot that this loader most recently loaded or started to write. */
     private SnapshotId lastSnapshot = SnapshotId.NONE;
 
     MetadataLoader(ShardEnv env, RaftDriver driver, BatchBuilder builder, RecordReader recordReader,
@@ -57,7 +64,7 @@ public final class MetadataLoader {
         this.interval = env.timers().create("metadata snapshot", () -> driver.guarded(this::onInterval));
     }
 
-    /** Replaces the metadata by a snapshot. */
+    /** Replaces the metadata with the contents of a snapshot, unless the metadata is already at least as recent. */
     void load(SnapshotId id) {
         if (isApplied(id)) {
             return;
@@ -76,7 +83,7 @@ public final class MetadataLoader {
         publish();
     }
 
-    /** Whether the metadata is at least as new as a snapshot. That happens while the log is fetched again. */
+    /** Returns whether the applied metadata already covers the snapshot, as can happen during a log repair. */
     private boolean isApplied(SnapshotId id) {
         return loader.nextOffset() > 0 && id.endOffset() <= loader.nextOffset();
     }
@@ -126,7 +133,7 @@ public final class MetadataLoader {
     }
 
     private void publish() {
-        // An image from an old snapshot lacks recent topics, so it is not published before this node is caught up.
+        // Wait until this node has caught up: an image built from an old snapshot is missing recent topics.
         if (!changed || !driver.caughtUp()) {
             return;
         }

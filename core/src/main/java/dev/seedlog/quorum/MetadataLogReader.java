@@ -7,7 +7,7 @@ import dev.seedlog.log.file.CorruptFileException;
 import dev.seedlog.record.BatchCursor;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads written batches of the metadata log. */
+/** Reads and validates batches that have been written to the metadata log. */
 final class MetadataLogReader {
 
     /** The max size of one read, unless a batch is larger. */
@@ -23,7 +23,7 @@ final class MetadataLogReader {
     }
 
     /**
-     * Passes on all batches between two offsets.
+     * Passes all batches from offset {@code from} (inclusive) to {@code to} (exclusive) to the visitor.
      *
      * @return {@code to}
      * @throws CorruptFileException if a batch is missing or corrupt
@@ -37,9 +37,10 @@ final class MetadataLogReader {
     }
 
     /**
-     * Passes on at least one batch, and a bounded number, from an offset below {@code to} on.
+     * Performs one size-limited read and passes at least one batch to the visitor. The read starts at {@code from},
+     * which must be less than {@code to}.
      *
-     * @return the offset after them
+     * @return the offset after the last batch visited
      * @throws CorruptFileException if a batch is missing or corrupt
      */
     long readSome(long from, long to, BatchVisitor visitor) {

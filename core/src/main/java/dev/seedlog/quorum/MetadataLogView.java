@@ -53,8 +53,8 @@ final class MetadataLogView implements RaftLogView {
     }
 
     /**
-     * The epochs of an empty log are those of the snapshot before it. The log's own entries may belong to records that
-     * the snapshot replaced.
+     * Returns the leader epoch entries. An empty log reports none and takes its epoch from the preceding snapshot,
+     * because the epoch cache may still describe records that the snapshot replaced.
      */
     private List<EpochEntry> epochs() {
         return log.logEndOffset() == log.logStartOffset() ? List.of() : log.leaderEpochs().entries();

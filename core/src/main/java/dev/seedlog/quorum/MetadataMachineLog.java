@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 /** Appends the controller's records to the metadata log. */
 final class MetadataMachineLog implements MachineLog<MetadataRecord> {
 
-    /** The largest batch in Kafka's quorum. */
+    /** The maximum batch size in Kafka's metadata quorum, excluding the batch header. */
     private static final int MAX_BATCH_BYTES = 8 * 1024 * 1024 - RecordBatch.HEADER_SIZE_BYTES;
     private static final int MAX_BATCH_RECORDS = 10_000;
     /**
-     * The size of a record without its value: length, attributes, timestamp delta, offset delta, the lengths of key and
-     * value, no headers.
+     * The maximum size of a record excluding its value: length, attributes, timestamp delta, offset delta, key length,
+     * value length and a header count of zero.
      */
     private static final int RECORD_OVERHEAD_BYTES = 5 + 1 + 10 + 5 + 1 + 5 + 1;
 
@@ -84,7 +84,7 @@ final class MetadataMachineLog implements MachineLog<MetadataRecord> {
             MetadataRecordCodec.write(new WireWriter().wrap(value, 0), record);
             builder.append(nowMs, null, new BufferSlice(value, 0, length));
         }
-        // A copy, because the builder's buffer is reused before the turn ends.
+        // Copy the batch, because the builder's buffer is reused before this event loop iteration ends.
         BufferSlice batch = BufferSlice.of(builder.build().toByteArray());
         long base = driver.append(epoch, records.size(), new SlicePayload(batch));
         return base < 0 ? LOST : base + records.size();

@@ -10,8 +10,8 @@ import dev.seedlog.raft.QuorumDescription;
 import java.util.Map;
 
 /**
- * The metrics of the metadata quorum ({@code kafka.server:type=raft-metrics}) and of the metadata that a node has
- * loaded. {@link ClusterMetrics} has those of controllers.
+ * Reports metrics for the metadata quorum ({@code kafka.server:type=raft-metrics}) and for the metadata that this node
+ * has loaded. See {@link ClusterMetrics} for the metrics that only controllers report.
  */
 public final class MetadataMetrics {
 
@@ -26,7 +26,7 @@ public final class MetadataMetrics {
     /**
      * Reports a node's view of the quorum.
      *
-     * @param isBroker whether the node is a broker, and not a mere controller
+     * @param isBroker whether the node has the broker role
      */
     public MetadataMetrics(MetadataQuorum quorum, Clock clock, boolean isBroker) {
         this.quorum = quorum;
@@ -80,7 +80,7 @@ public final class MetadataMetrics {
         return MetricName.attribute(SERVER, "raft-metrics", name);
     }
 
-    /** The last applied batch, as brokers report it. */
+    /** Reports the broker metrics that describe the last applied batch. */
     private void reportApplied(MetricReport report) {
         long timestampMs = quorum.loader().appliedTimestampMs();
         report.gauge(broker("last-applied-record-offset"), quorum.appliedOffset());
@@ -93,7 +93,7 @@ public final class MetadataMetrics {
         return MetricName.attribute(SERVER, "broker-metadata-metrics", name);
     }
 
-    /** Kafka writes the names of features in two ways. */
+    /** Reports feature levels. As in Kafka, one MBean spells feature names in camel case, the other with hyphens. */
     private void reportFeatures(MetricReport report) {
         FeaturesImage features = quorum.image().features();
         for (Map.Entry<String, VersionRange> supported : SupportedFeatures.CURRENT.ranges().entrySet()) {

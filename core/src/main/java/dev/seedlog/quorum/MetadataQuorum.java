@@ -28,8 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's part of the metadata quorum: its replica of the log, the committed metadata, and the controller if it has
- * the role. Metadata listeners are called before the controller responds.
+ * The entry point to the metadata quorum for the rest of the node. It connects three components:
+ * <ul>
+ * <li>{@link RaftDriver} replicates the metadata log.
+ * <li>{@link MetadataLoader} turns committed records into metadata images.
+ * <li>{@link ControllerHost}, present only on controller nodes, runs the controller while this node is the leader.
+ * </ul>
+ *
+ * <p>Each commit is delivered to the metadata listeners first and to the controller second. By the time the controller
+ * responds to a request, the local metadata image therefore already reflects the change.
  */
 public final class MetadataQuorum implements ControllerLocation {
 
@@ -69,7 +76,7 @@ public final class MetadataQuorum implements ControllerLocation {
         this.elections = new ElectionMetrics(env.clock());
         this.loader = new MetadataLoader(env, driver, builder, recordReader, observer, SupportedFeatures.CURRENT,
                 (image, delta) -> {
-                    // The first image after the start has what earlier controllers have logged.
+                    // Skip the first image after startup: earlier controllers have already logged its changes.
                     if (leads() && !delta.before().isEmpty()) {
                         ClusterChanges.forEachChange(delta, change -> env.probes().report(CHANGES, change));
                     }
@@ -81,7 +88,7 @@ public final class MetadataQuorum implements ControllerLocation {
     }
 
     /**
-     * Adds the controller of this node, before the start. It decides while this node leads the quorum.
+     * Attaches this node's controller, which runs while the node leads the quorum. Call before {@link #start}.
      *
      * @param lingerNanos {@code controller.quorum.append.linger.ms}
      */
@@ -95,13 +102,14 @@ public final class MetadataQuorum implements ControllerLocation {
     /**
      * Opens the log and loads committed metadata.
      *
-     * @param hasPartitions whether this node has other logs; as a voter without metadata, it then founds no cluster
+     * @param hasPartitions whether this node stores partition logs; if so, a voter without metadata will not bootstrap
+     *     a new cluster
      */
     public void start(boolean hasPartitions) {
         driver.start(hasPartitions);
     }
 
-    /** Writes the appends of this turn and requests a flush. */
+    /** Writes the records appended during this event loop iteration and requests a flush. */
     public void endTurn() {
         driver.endTurn();
     }
@@ -168,12 +176,12 @@ public final class MetadataQuorum implements ControllerLocation {
         return driver.leads();
     }
 
-    /** Whether this node has all that was committed when it started, and its log needs no repair. */
+    /** Returns whether this node has every record that was committed when it started, and is not repairing its log. */
     public boolean isCaughtUp() {
         return driver.caughtUp() && !driver.isUnderRepair();
     }
 
-    /** Whether this node is the active controller, which has applied everything that earlier ones have committed. */
+    /** Returns whether this node is the active controller and so has applied all of its predecessors' commits. */
     public boolean isActive() {
         return controller.isPresent() && controller.get().isActive();
     }
@@ -193,12 +201,12 @@ public final class MetadataQuorum implements ControllerLocation {
         return new QuorumReport(driver).waitingFor();
     }
 
-    /** Describes the active controller, for the log. */
+    /** Describes the active controller for use in log messages. */
     public String controllerReport() {
         return new QuorumReport(driver).leader();
     }
 
-    /** Adds a callback for new leaders, and for the loss of the leader. */
+    /** Registers a callback that runs when the quorum elects a new leader or loses its leader. */
     public void whenLeaderChanges(Runnable action) {
         onLeaderChange.add(action);
     }
@@ -208,12 +216,12 @@ public final class MetadataQuorum implements ControllerLocation {
         onMetadataChange.add(action);
     }
 
-    /** The state of the quorum, with times of {@link RaftDriver#clock()}; null if this node is not the leader. */
+    /** Returns the quorum state, or null if this node is not the leader. Times come from {@link RaftDriver#clock()}. */
     public @Nullable QuorumDescription describe() {
         return driver.describe();
     }
 
-    /** The probes of its shard. */
+    /** The instrumentation probes of the shard that runs the quorum. */
     public Probes probes() {
         return env.probes();
     }

@@ -25,22 +25,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a damaged metadata log by an empty one, which the replica then fetches from the leader like a new one.
+ * Repairs a corrupt metadata log by replacing it with an empty log. The replica then fetches everything from the
+ * leader, as a new replica would.
  *
- * <p>Segments and snapshots are set aside. Epoch and vote stay in {@code quorum-state}. A marker file is durable before
- * the first record is gone, and until the replica has the leader's whole log. While it exists, the replica neither
- * votes nor campaigns, because it may lack records that it has acknowledged (Alagappan et al., "Protocol-Aware Recovery
- * for Consensus-Based Storage", FAST 2018). A start that finds the marker begins the repair again.
+ * <p>The old segments and snapshots are quarantined, while the epoch and vote remain in {@code quorum-state}. A marker
+ * file is made durable before any record is removed, and is deleted only when the replica has the leader's entire log.
+ * While the marker exists, the replica neither votes nor starts elections, because it may be missing records that it
+ * once acknowledged (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). A node that
+ * finds the marker at startup restarts the repair.
  *
- * <p>The marker has the format of a snapshot. It contains the last known voters, so that the replica finds the leader.
+ * <p>The marker uses the snapshot file format and stores the last known voters, so that the replica can find the
+ * leader.
  *
- * <p>A voter that formats itself also begins with the marker, because its empty disk may replace a lost one.
+ * <p>A static voter that formats its own directory also starts with the marker, because its empty disk may be the
+ * replacement for a lost disk. The exception is a single-node cluster.
  */
 final class MetadataRepair {
 
     /** The name of the marker in the directory of the metadata log. Kafka ignores it. */
     static final String MARKER = ".seedlog_repair";
-    /** The reason in the names of files that are set aside. */
+    /** The reason label that is included in the names of quarantined files. */
     static final String REASON = "damaged";
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataRepair.class);
@@ -81,10 +85,10 @@ final class MetadataRepair {
     }
 
     /**
-     * Whether another voter may lead, so that the log can be fetched again.
+     * Returns whether there may be another voter from which the log can be fetched again.
      *
      * @param voters the last voters in the log
-     * @param areCurrent whether they are from the whole log; those of a damaged one may be outdated
+     * @param areCurrent whether {@code voters} reflects the entire log; voters read from a corrupt log may be outdated
      */
     static boolean hasSource(QuorumSettings settings, VoterSet voters, boolean areCurrent) {
         VoterSet known = voters.size() > 0 ? voters : settings.staticVoters();
@@ -105,7 +109,7 @@ final class MetadataRepair {
                 controls.lastVersion(), controls.lastVoters(), List.of()), afterDisk.apply(done));
     }
 
-    /** Sets the files of the closed log aside. {@code done} is called when a new log can be created. */
+    /** Quarantines the files of the closed log. Calls {@code done} when a new log can be created. */
     void setAside(Runnable done) {
         String ending = directory.context().newStrayEnding(path, REASON);
         boolean kept = false;
@@ -135,7 +139,7 @@ final class MetadataRepair {
         }
     }
 
-    /** Whether a file only describes the records that are set aside. */
+    /** Returns whether a file, such as an index, only describes the quarantined records and can be deleted. */
     private static boolean isDerived(String name) {
         boolean isOfLog = LogFileNames.offsetOf(name) >= 0 || name.startsWith(LogFileNames.LEADER_EPOCHS)
                 || name.startsWith(LogFileNames.PARTITION_METADATA) || name.startsWith(".seedlog_");
@@ -154,7 +158,7 @@ final class MetadataRepair {
         env.disk().flushDirectory(log.directory(), done);
     }
 
-    /** The error of a replica that has no leader to fetch from. */
+    /** Returns the error message for a corrupt log that cannot be repaired because there is no other voter. */
     static String withoutOtherVoter(String damage) {
         return "the metadata log is damaged, and no other voter has a copy: " + damage + ". All files are kept."
                 + " 'seedlog recover' shows what can be saved from them or from a broker's copy"

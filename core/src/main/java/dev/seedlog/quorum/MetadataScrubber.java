@@ -10,12 +10,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Reads the metadata log and its snapshots again and again at a low rate. Otherwise damage could stay hidden on
- * several voters until they restart together, when no leader is left to repair them.
+ * Detects corruption early by continuously rereading the metadata log and its snapshots at a low rate. Without
+ * scrubbing, corruption could go unnoticed on several voters until they restart together, leaving no leader from which
+ * to repair their logs.
  */
 final class MetadataScrubber {
 
-    /** The pause after each {@link MetadataLogReader#WINDOW_BYTES}; 100 MB take about an hour. */
+    /** The pause after each {@link MetadataLogReader#WINDOW_BYTES} read. Scrubbing 100 MB takes about an hour. */
     private static final long PAUSE_NANOS = Nanos.ofSeconds(10);
 
     private final PartitionLog log;
@@ -28,11 +29,11 @@ final class MetadataScrubber {
     private SnapshotId lastSnapshot = SnapshotId.NONE;
 
     /**
-     * Starts to read.
+     * Starts scrubbing.
      *
-     * @param isRepairable whether the other voters can elect a leader without this replica. Otherwise nothing is read:
-     *     damage in old files must not stop a quorum that works
-     * @param guard runs each step, and handles the {@link CorruptFileException} that reports damage
+     * @param isRepairable whether the other voters can elect a leader without this replica. If they cannot, scrubbing
+     *     is skipped, because corruption in old files must not stop a working quorum
+     * @param guard runs each step, and handles any {@link CorruptFileException}
      */
     MetadataScrubber(Timers timers, PartitionLog log, SnapshotStore snapshots, SnapshotReader files,
             BooleanSupplier isRepairable, Consumer<Runnable> guard) {

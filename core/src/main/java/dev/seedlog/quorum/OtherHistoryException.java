@@ -1,12 +1,15 @@
 package dev.seedlog.quorum;
 
-/** The leader would replace metadata that this node has committed. The node stops before it changes a file. */
+/**
+ * Thrown when the quorum leader's metadata history conflicts with records that this node knows to be committed.
+ * Following that leader would overwrite the records, so the node stops before modifying any files.
+ */
 final class OtherHistoryException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     /**
-     * @param leader the controller with the other history
+     * @param leader the controller with the conflicting history
      * @param evidence the difference between the histories
      */
     OtherHistoryException(String leader, String evidence) {

@@ -10,17 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a replica stops after it has met a leader with another history.
+ * Decides whether this replica must stop after encountering a leader with a conflicting metadata history.
  *
- * <p>With static voters, such a leader was elected by a majority, so the replica's own quorum is lost. With dynamic
- * voters, it may be a single controller that was formatted with {@code --standalone} again. That must not stop a
- * healthy quorum, so the replica only stops if it finds no leader of its own history in time. A leader that
- * {@link QuorumRecovery} has made is recognized by its epoch, and stops the replica at once.
+ * <p>In a static quorum, a majority of the voters elected that leader, so the original quorum is lost and the replica
+ * stops immediately. In a dynamic quorum, the leader may be a single controller that was reformatted with
+ * {@code --standalone}. That mistake must not stop a healthy quorum, so the replica stops only if no leader with a
+ * matching history responds before a timeout.
+ *
+ * <p>A leader created by {@link QuorumRecovery} is recognized by its much higher epoch, and always causes the replica
+ * to stop immediately.
  */
 final class OtherLeaders {
 
     private static final Logger LOG = LoggerFactory.getLogger(OtherLeaders.class);
-    /** The time for an election, in fetch timeouts. */
+    /** The time allowed for an election, as a multiple of the fetch timeout. */
     private static final int FETCH_TIMEOUTS = 5;
 
     private final BooleanSupplier hasDynamicVoters;
@@ -29,9 +32,7 @@ final class OtherLeaders {
     @LateInit
     private String error;
 
-    /**
-     * @param onTimeout receives the error if no leader of the replica's history has responded in time
-     */
+    /** @param onTimeout receives the error message if no leader with a matching history responds in time */
     OtherLeaders(Timers timers, RaftTimeouts timeouts, BooleanSupplier hasDynamicVoters, Consumer<String> onTimeout) {
         this.hasDynamicVoters = hasDynamicVoters;
         this.timeoutNanos = FETCH_TIMEOUTS * timeouts.fetchNanos();
@@ -39,9 +40,9 @@ final class OtherLeaders {
     }
 
     /**
-     * Handles a leader with another history.
+     * Handles a leader with a conflicting history.
      *
-     * @param epochsAhead the difference between the leader's epoch and that of this replica's committed records
+     * @param epochsAhead the leader's epoch minus the epoch of this replica's committed records
      * @throws OtherHistoryException {@code found}, if the replica must stop now
      */
     void found(OtherHistoryException found, int epochsAhead) {
@@ -55,7 +56,7 @@ final class OtherLeaders {
         }
     }
 
-    /** A leader of this replica's history has responded, or the replica ends. */
+    /** Cancels the timeout, because a leader with a matching history responded or this replica is stopping. */
     void stop() {
         timer.stop();
     }

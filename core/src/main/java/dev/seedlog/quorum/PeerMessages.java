@@ -24,7 +24,7 @@ import dev.seedlog.wire.message.VoteResponse;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the kernel's requests into messages for other replicas, and their responses back. */
+/** Converts the Raft kernel's requests to Kafka protocol messages, and decodes the responses for the kernel. */
 final class PeerMessages {
 
     private static final short PRE_VOTE_VERSION = 2;
@@ -32,7 +32,7 @@ final class PeerMessages {
     private final String listener;
     private final FetchedBatchReader batches;
 
-    /** Creates a translation for a node whose quorum talks on this listener. */
+    /** Creates a converter for a quorum that communicates over the given listener. */
     PeerMessages(String listener, RecordReader records) {
         this.listener = listener;
         this.batches = new FetchedBatchReader(records);
@@ -54,7 +54,7 @@ final class PeerMessages {
         return Api.FETCH_SNAPSHOT;
     }
 
-    /** The message of a request; null for a pre-vote in a version without them. */
+    /** Converts a request to a protocol message. Returns null for a pre-vote if the version does not support it. */
     static @Nullable WireMessage message(RaftRequest request, short version) {
         if (request instanceof RaftRequest.Vote vote) {
             return vote.preVote() && version < PRE_VOTE_VERSION ? null : VoteMessages.request(vote);

@@ -18,9 +18,15 @@ import dev.seedlog.wire.message.UpdateRaftVoterRequest;
 import dev.seedlog.wire.message.VoteRequest;
 
 /**
- * Handles the quorum's requests on controller listeners: Vote, versions 0 to 2; BeginQuorumEpoch and EndQuorumEpoch, 0
- * and 1; Fetch of the metadata log, 12 to 18 (older versions have no epochs and are rejected); FetchSnapshot, 0 and 1;
- * UpdateRaftVoter, 0. Requests for other partitions get INVALID_REQUEST.
+ * Handles Raft requests on controller listeners. The supported APIs are:
+ * <ul>
+ * <li>Vote, versions 0 to 2
+ * <li>BeginQuorumEpoch, EndQuorumEpoch and FetchSnapshot, versions 0 and 1
+ * <li>Fetch, versions 12 to 18 (older versions do not carry the required epochs and are rejected)
+ * <li>UpdateRaftVoter, version 0
+ * </ul>
+ *
+ * <p>Requests for any partition other than the metadata log fail with INVALID_REQUEST.
  */
 public final class QuorumHandlers {
 

@@ -33,24 +33,28 @@ public interface QuorumObserver {
     default void leads(int nodeId, int epoch) {
     }
 
-    /** A node has read a committed batch, which is valid during the call. After a restart it reads some again. */
+    /**
+     * Called when a node reads a committed batch. The batch may only be used during this call. A restarted node reports
+     * some batches again.
+     */
     default void committed(int nodeId, RecordBatch batch) {
     }
 
     /**
-     * A node has applied the metadata up to an offset. Called for each batch, because a later one may revert a change.
+     * Called when a node has applied the metadata up to an offset. Every batch is reported, because a later batch may
+     * revert a change.
      */
     default void follows(int nodeId, long appliedOffset, MetadataImage image) {
     }
 
-    /** A node passes a change of the metadata to its replicas and coordinators. */
+    /** Called when a node publishes a metadata change to its replicas and coordinators. */
     default void publishes(int nodeId, MetadataDelta delta) {
     }
 
     /**
-     * The start of a node is blocked.
+     * Called when a node's startup is blocked.
      *
-     * @param what the reason and the remedy
+     * @param what what the node is waiting for, and what the operator can do
      */
     default void startWaits(int nodeId, String what) {
     }

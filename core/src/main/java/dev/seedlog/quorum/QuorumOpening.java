@@ -27,8 +27,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the metadata log: creates or recovers it, a bounded part per turn. Also completes the replacement of the log by
- * a snapshot from the leader, if a crash interrupted it. A log under repair is set aside, and an empty one created.
+ * Opens the metadata log asynchronously, creating or recovering it as needed. Recovery does a bounded amount of work
+ * per event loop iteration.
+ *
+ * <p>This class also finishes two kinds of pending work. If the node crashed while installing a snapshot from the
+ * leader, the installation is completed. If the log is marked for repair, its files are quarantined and an empty log is
+ * created.
  */
 final class QuorumOpening {
 
@@ -38,15 +42,15 @@ final class QuorumOpening {
     /** The states, in order. */
     private enum State {
         /**
-         * Flushes the partition's directory and its parent. A killed process may have voted, and its renamed
-         * quorum-state must not be lost in a later power failure.
+         * Flushes the partition directory and its parent. The previous process may have been killed just after it
+         * recorded a vote by renaming {@code quorum-state}, and a later power failure must not undo that rename.
          */
         NAMING,
         /** Creates or recovers the log. */
         LOADING,
-        /** Replaces the log by a newer snapshot. */
+        /** Discards the log because a newer snapshot supersedes it. */
         REPLACING,
-        /** All is there. */
+        /** The log is ready for use. */
         OPEN
     }
 
@@ -71,9 +75,9 @@ final class QuorumOpening {
     private ControlHistory controls = new ControlHistory(VoterSet.EMPTY);
 
     /**
-     * {@code onOpen} is called in this turn or a later one.
+     * Prepares to open the log. {@code onOpen} is called when the log is ready.
      *
-     * @param guard runs the work of later turns, and handles disk errors and corrupt files
+     * @param guard runs the asynchronous steps, and handles disk errors and corrupt files
      */
     QuorumOpening(ShardEnv env, LogDirectory directory, LogConfig config, BatchBuilder builder,
             RecordReader recordReader,
@@ -102,9 +106,9 @@ final class QuorumOpening {
     }
 
     /**
-     * Marks the log as damaged, then opens an empty one in its place.
+     * Marks the log as corrupt, then opens an empty log in its place.
      *
-     * @param damaged the opening of the damaged log
+     * @param damaged the instance that opened, or tried to open, the corrupt log
      */
     void startRepair(QuorumOpening damaged, @Nullable String damage, ControlHistory known) {
         repair.begin(damage, known, () -> {
@@ -121,7 +125,7 @@ final class QuorumOpening {
         return committedOffset;
     }
 
-    /** The voters in the valid part of the files, if the log cannot be opened. */
+    /** The voter history in the intact part of the files, for use when the log cannot be opened. */
     ControlHistory controls() {
         return controls;
     }
@@ -155,7 +159,10 @@ final class QuorumOpening {
         loaded(directory.create(PARTITION, Uuid.METADATA_TOPIC_ID, config, listener));
     }
 
-    /** Looks for damage before recovery does, which would truncate committed records like a torn write. */
+    /**
+     * Checks that all committed records are intact. This must precede log recovery, which would mistake corruption for
+     * a torn write and truncate committed records.
+     */
     private void requireCommitted() {
         RecoveryHints hints = directory.hintsFor(PARTITION);
         committedOffset = Math.max(CommitMark.read(disk, path(directory), ""), hints.highWatermark());
@@ -165,7 +172,7 @@ final class QuorumOpening {
         copy.requireWhole(committedOffset);
     }
 
-    /** Whether the log has records, or a snapshot other than the one from formatting. */
+    /** Returns whether a log was created earlier, as shown by a segment file or a partition metadata file. */
     private boolean hasLog() {
         for (DirectoryEntry entry : disk.list(path(directory))) {
             if (entry.name().endsWith(".log") || entry.name().endsWith(".metadata")) {
@@ -221,7 +228,7 @@ final class QuorumOpening {
         open();
     }
 
-    /** Whether a snapshot is newer than the log. It came from a leader to replace the log. */
+    /** Returns whether the snapshot is newer than the log, meaning that a leader sent it to replace the log. */
     private boolean isBehind(SnapshotId latest) {
         int epoch = requireLog().leaderEpochs().latestEpoch();
         return latest.endOffset() > requireLog().logEndOffset() || latest.endOffset() > 0 && latest.epoch() > epoch

@@ -35,11 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections to other replicas, opened when needed.
+ * Sends the Raft kernel's requests to other metadata replicas, opening connections on demand.
  *
- * <p>Each fetch on a connection waits for a {@link HistoryCheck}, until the peer has passed one as the leader. A leader
- * that the kernel does not follow because it contradicts the known epoch is probed, too. A peer with another history
- * gets no more requests on its connection, so that its epochs do not disturb this replica's quorum.
+ * <p>This class also shields the kernel from controllers with a conflicting metadata history. Each fetch on a
+ * connection is preceded by a {@link HistoryCheck} probe until the peer, as leader, has passed the check. Leaders that
+ * the kernel ignores because they contradict its known epoch are probed too. Once a peer fails the check, no more
+ * requests are sent on that connection, so that the peer's epochs cannot disrupt this replica's quorum.
  */
 final class QuorumPeers {
 
@@ -61,11 +62,10 @@ final class QuorumPeers {
     private final OtherLeaders otherLeaders;
     private final Consumer<Runnable> guard;
     private final ConnectionMeter connections;
+    /** The history check for the current kernel, or null while no kernel is running. */
     private @Nullable HistoryCheck history;
 
-    /**
-     * @param guard runs the work for a response, which may read the log
-     */
+    /** @param guard runs each response handler and handles its failures, since a handler may read the log */
     QuorumPeers(ShardEnv env, QuorumSettings settings, RecordReader recordReader, Consumer<RaftInput> kernel,
             ClusterMembership membership, OtherLeaders otherLeaders, Consumer<Runnable> guard) {
         this.otherLeaders = otherLeaders;
@@ -80,12 +80,12 @@ final class QuorumPeers {
         this.messages = new PeerMessages(settings.listener(), recordReader);
     }
 
-    /** Releases the responses of this turn. */
+    /** Releases the buffers of the responses received during this event loop iteration. */
     void releaseFrames() {
         frames.endTurn();
     }
 
-    /** Begins to send the requests of a new kernel. */
+    /** Starts accepting requests from a newly created kernel. */
     void open(HistoryCheck check) {
         history = check;
     }
@@ -102,7 +102,10 @@ final class QuorumPeers {
         }
     }
 
-    /** Probes a leader that a response names, if the kernel will not fetch from it. Returns whether there is one. */
+    /**
+     * Probes the leader named in a response if the kernel ignores that leader and so will never fetch from it. Returns
+     * whether the response names such a leader.
+     */
     private boolean probeIfIgnored(RaftResponse response) {
         LeaderInfo leader = response instanceof RaftResponse.Fetch fetch ? fetch.leader()
                 : response instanceof RaftResponse.Vote vote ? vote.leader() : null;
@@ -123,7 +126,7 @@ final class QuorumPeers {
         return true;
     }
 
-    /** The peers without a connection, with the reasons. */
+    /** Returns the address of each disconnected peer, with the reason for the disconnection if known. */
     List<String> unreached() {
         List<String> unreached = new ArrayList<>();
         for (Peer peer : peers.values()) {
@@ -134,7 +137,7 @@ final class QuorumPeers {
         return unreached.stream().distinct().toList();
     }
 
-    /** Reports the connections. */
+    /** Reports connection metrics. */
     void report(MetricReport report) {
         connections.report(report, MetricName.attribute("kafka.server", "raft-channel-metrics", ""));
     }
@@ -150,12 +153,12 @@ final class QuorumPeers {
         }
     }
 
-    /** One request of the kernel, with the probes before it. */
+    /** An outgoing kernel request, together with any history probes that must precede it. */
     private final class Pending {
 
         private final Peer peer;
         private final RaftEffect.SendRequest send;
-        /** The check of the kernel that has sent the request. A later kernel must not get the result. */
+        /** The history check of the kernel that sent the request. A replacement kernel must not receive the result. */
         private final @Nullable HistoryCheck check;
 
         private Pending(Peer peer, RaftEffect.SendRequest send, @Nullable HistoryCheck check) {
@@ -171,7 +174,8 @@ final class QuorumPeers {
                     && send.request() instanceof RaftRequest.Fetch fetch) {
                 probeOr(fetch.currentLeaderEpoch(), this::sendRequest, response -> onProbed(fetch, response));
             } else if (!peer.connected && send.request() instanceof RaftRequest.EndQuorumEpoch end) {
-                // A restarted leader would end the other history's epoch, and win the next election with its votes.
+                // Probe first. Otherwise a restarted leader could end the epoch of a quorum with a conflicting history,
+                // and then win the next election with that quorum's votes.
                 probeOr(end.leaderEpoch(), this::sendRequest, response -> {
                     if (probeIfIgnored(response)) {
                         fail();
@@ -199,19 +203,25 @@ final class QuorumPeers {
             }
         }
 
-        /** The rejection of a probe stands for that of the fetch, which must not follow: the peer may lead by then. */
+        /**
+         * Sends the fetch if the probe succeeded. If the peer rejected the probe, that rejection is delivered as the
+         * fetch response. Sending the fetch anyway would bypass the check if the peer became leader in the meantime.
+         */
         private void onProbed(RaftRequest.Fetch fetch, RaftResponse response) {
             if (response.error() == ErrorCode.NONE) {
                 sendRequest();
             } else if (response instanceof RaftResponse.Fetch rejection && mayLeadLater(fetch, rejection.leader())) {
-                // The kernel would keep that epoch for good, even if it is of another history.
+                // Probe again first: the kernel would adopt the new epoch permanently, even from a conflicting history.
                 probeOr(rejection.leader().epoch(), () -> deliver(response), ignored -> deliver(response));
             } else {
                 deliver(response);
             }
         }
 
-        /** Bootstrap servers have negative ids. */
+        /**
+         * Returns whether this peer may be the leader of a later epoch. A negative peer id denotes a bootstrap server,
+         * whose node id is unknown.
+         */
         private boolean mayLeadLater(RaftRequest.Fetch fetch, LeaderInfo leader) {
             return leader.leaderId() >= 0 && leader.epoch() > fetch.currentLeaderEpoch()
                     && (peer.id < 0 || peer.id == leader.leaderId());
@@ -261,7 +271,7 @@ final class QuorumPeers {
         @Override
         public void onUnsupported(String problem) {
             if (api == Api.VOTE) {
-                // The kernel skips the pre-vote then (KIP-996).
+                // This error makes the kernel skip the pre-vote (KIP-996).
                 guard.accept(() -> onResponse.accept(new RaftResponse.Rejected(ErrorCode.UNSUPPORTED_VERSION)));
             } else {
                 onLost.run();
@@ -285,7 +295,7 @@ final class QuorumPeers {
         /** The result of the probes on the current connection. */
         @LateInit
         private HistoryCheck.Verdict verdict;
-        /** Whether a probe is in flight that no request of the kernel waits for. */
+        /** Whether a standalone probe is in flight, meaning that no kernel request is waiting for it. */
         private boolean isProbed;
         private @Nullable CloseReason endedWhy;
         /** Whether the last connection was closed by the peer or the network. */
@@ -324,7 +334,7 @@ final class QuorumPeers {
 
         void call(RaftRequest request, Consumer<RaftResponse> onResponse, Runnable onLost) {
             Api api = PeerMessages.api(request);
-            // The request is lost after controller.quorum.request.timeout.ms.
+            // The request times out after controller.quorum.request.timeout.ms.
             if (!requireNonNull(channel).send(PeerRequest.of(api, version -> PeerMessages.message(request, version)),
                     settings.timeouts().requestNanos(),
                     new Receiver(api, requireNonNull(address), onResponse, onLost))) {

@@ -31,18 +31,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plan to rebuild a lost quorum from the best surviving copy of the metadata log. Making it changes no file.
+ * Rebuilds a lost metadata quorum from the best surviving copy of the metadata log ({@code seedlog recover}). Creating
+ * an instance only plans the recovery; no files change until {@link #execute} is called.
  *
- * <p>The best copy is the one that Raft would elect: the highest last epoch, then the highest end offset. It becomes
- * this controller's log, in an epoch far above all known ones. That fences the old quorum: its leaders are rejected,
- * and a node that has committed more than the copy has stops ({@link HistoryCheck}). Static voters stay as they are
- * configured. Dynamic voters are replaced by this controller alone.
+ * <p>The best copy is chosen by Raft's election rule: highest last epoch, then highest end offset. That copy becomes
+ * this controller's log, and the controller continues in an epoch far above every known epoch. The jump fences the old
+ * quorum: old leaders are rejected, and a node stops if it has committed records that are missing from the copy
+ * ({@link HistoryCheck}). A static quorum keeps its configured voters. In a dynamic quorum, this controller becomes the
+ * only voter.
  *
- * <p>The copy may be older than the logs of the brokers, so {@link RecoveryBatches} are appended to it.
+ * <p>The recovered metadata may be older than the brokers' partition logs. {@link RecoveryBatches} therefore appends
+ * records that fence all brokers and delay partition leader elections until the replica logs have been compared.
  */
 public final class QuorumRecovery {
 
-    /** The increase of the epoch: more than the elections that the lost voters can have seen without the survivors. */
+    /** How far the epoch jumps. Exceeds the number of elections that the surviving nodes could have missed. */
     static final int EPOCH_STEP = 100_000;
 
     private static final String CONSUMER_OFFSETS = "__consumer_offsets";
@@ -56,11 +59,11 @@ public final class QuorumRecovery {
     private final @Nullable String clusterId;
 
     /**
-     * Reads this node's copy and others.
+     * Reads this node's copy of the metadata log and the copies in the given directories.
      *
      * @param sources log directories of other nodes, or directories of metadata logs
-     * @param chosen the source to use even if it is not the best one
-     * @throws ConfigException if a source does not exist, has no metadata log, or is of another cluster
+     * @param chosen the source to use even if a better copy exists; null to choose automatically
+     * @throws ConfigException if a source does not exist, has no metadata log, or belongs to another cluster
      */
     public QuorumRecovery(Disk disk, RecordReader records, NodeConfig config, List<String> sources,
             @Nullable String chosen) {
@@ -98,7 +101,7 @@ public final class QuorumRecovery {
         return id;
     }
 
-    /** The lines that describe the copies, with their ages at this time. */
+    /** Returns output lines that describe each copy, including its age at {@code nowMs}. */
     public List<String> findings(long nowMs) {
         List<String> lines = new ArrayList<>();
         lines.add(copies.isEmpty() ? config.metadataLogDir() + " has no metadata log."
@@ -107,7 +110,7 @@ public final class QuorumRecovery {
         return lines;
     }
 
-    /** The reason why this node cannot be recovered from these copies, and the remedy; null if it can. */
+    /** Returns why recovery from these copies is impossible and what to do about it, or null if it can proceed. */
     public @Nullable String obstacle() {
         if (best == null) {
             return "no copy has usable records. Copy meta.properties and " + QuorumOpening.PARTITION + " of a surviving"
@@ -140,7 +143,7 @@ public final class QuorumRecovery {
         return copies.stream().mapToInt(SurvivingCopy::knownEpoch).max().orElseThrow() + EPOCH_STEP;
     }
 
-    /** The lines that say what {@link #execute} does, and what is lost. There must be no {@link #obstacle()}. */
+    /** Describes what {@link #execute} will do and what may be lost. Requires {@link #obstacle()} to be null. */
     public List<String> plan() {
         long end = requireBest().files().end().offset();
         List<String> lines = new ArrayList<>();
@@ -172,7 +175,10 @@ public final class QuorumRecovery {
         return lines;
     }
 
-    /** Whether this static voter would get another log than the voters that take the operator's copy. */
+    /**
+     * Returns whether this static voter's own copy is newer than the copy that the operator supplied. This voter would
+     * then recover a different log from the other voters.
+     */
     private boolean outrunsSharedCopy() {
         List<SurvivingCopy> brought =
                 copies.stream().filter(copy -> !copy.source().equals(config.metadataLogDir())).toList();
@@ -196,7 +202,7 @@ public final class QuorumRecovery {
         return lines;
     }
 
-    /** The lines that say what the operator does after {@link #execute}. */
+    /** Returns instructions for the operator to follow after {@link #execute}. */
     public List<String> nextSteps() {
         if (isDynamic()) {
             return List.of("Next: start this controller, then all other nodes. Do not run 'recover' or 'format' on"
@@ -213,11 +219,11 @@ public final class QuorumRecovery {
     }
 
     /**
-     * Replaces this node's metadata log. The caller holds the lock of its directory.
+     * Replaces this node's metadata log. The caller must hold the lock on the metadata directory.
      *
      * @param endpoints the addresses of this controller
-     * @param newDirectoryId the id of the directory, if it is not formatted
-     * @param done called in a later turn, when everything is durable or the disk has failed
+     * @param newDirectoryId the id to assign if the directory is not formatted
+     * @param done called asynchronously, when all writes are durable or the disk has failed
      */
     public void execute(ShardEnv env, BatchBuilder builder, Endpoints endpoints, Uuid newDirectoryId, DiskDone done) {
         MetaProperties identity = new DirectoryIdentity(clusterId, config.nodeId(), newDirectoryId)

@@ -15,7 +15,7 @@ final class QuorumReport {
         this.driver = driver;
     }
 
-    /** The reason and the remedy. */
+    /** Describes what the replica is waiting for and what the operator can do. */
     String waitingFor() {
         if (driver.state() != RaftDriver.State.RUNNING) {
             return "the metadata log to be opened, which reads all of it that was not flushed";

@@ -19,10 +19,10 @@ import java.util.List;
  *
  * @param clusterId the cluster id
  * @param nodeId the node id
- * @param endpoints the addresses of this node's controller listeners; none without the role
+ * @param endpoints the addresses of this node's controller listeners; empty on a broker-only node
  * @param listener the listener for connections between quorum members
  * @param contacts the static voters or the bootstrap servers
- * @param timeouts the timeouts of the kernel
+ * @param timeouts the Raft timeouts
  * @param log the settings of the metadata log's segments
  * @param snapshots when to write and delete snapshots
  */
@@ -30,7 +30,7 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
         RaftTimeouts timeouts, LogConfig log, SnapshotPolicy snapshots) {
 
     private static final long NANOS_PER_MS = 1_000_000L;
-    /** The wait of fetches. Kafka uses half of it, which doubles the requests of an idle quorum without benefit. */
+    /** The maximum fetch wait. Kafka waits half as long, which doubles an idle quorum's requests for no benefit. */
     private static final int FETCH_MAX_WAIT_MS = 1_000;
 
     /**
@@ -54,7 +54,7 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
     }
 
     /**
-     * The settings of a node's configuration.
+     * Builds the quorum settings from a node's configuration.
      *
      * @param endpoints the addresses of this node's controller listeners, with their bound ports
      */
@@ -73,7 +73,7 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
                 config.getInt(BrokerConfigKeys.CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS) * NANOS_PER_MS,
                 positiveNanos(requestTimeoutMs),
                 positiveNanos(config.getInt(BrokerConfigKeys.CONTROLLER_QUORUM_RETRY_BACKOFF_MS)),
-                // The response needs the other half of the timeout.
+                // Wait for at most half the timeout, leaving the other half for the response to arrive.
                 Math.min(FETCH_MAX_WAIT_MS, Math.min(fetchTimeoutMs, requestTimeoutMs) / 2),
                 config.getInt(BrokerConfigKeys.CONTROLLER_QUORUM_FETCH_MAX_BYTES),
                 config.getInt(BrokerConfigKeys.CONTROLLER_QUORUM_FETCH_SNAPSHOT_MAX_BYTES));
@@ -90,8 +90,8 @@ public record QuorumSettings(String clusterId, int nodeId, Endpoints endpoints, 
     }
 
     /**
-     * Whether a node has no quorum settings, which only a controller may. It founds a cluster by itself, which no other
-     * node can join.
+     * Returns whether neither voters nor bootstrap servers are configured, which is only allowed on a controller. Such
+     * a node bootstraps its own cluster, and no other node can join that cluster.
      */
     public static boolean isStandalone(NodeConfig node) {
         return node.voters().isEmpty() && node.bootstrapControllers().isEmpty();

@@ -18,8 +18,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the file {@code quorum-state}. One write is in flight at a time; only the latest pending one follows. A second
- * line has the checksum of the first one. Kafka reads only the first line, and writes no other.
+ * Persists the Raft epoch and vote in the {@code quorum-state} file. Only one write is in flight at a time. If several
+ * updates arrive during a write, only the latest is written next.
+ *
+ * <p>Seedlog adds a second line to the file, containing a checksum of the first line. Apache Kafka reads and writes
+ * only the first line.
  */
 final class QuorumStateStore {
 
@@ -33,9 +36,7 @@ final class QuorumStateStore {
     private @Nullable Content writing;
     private @Nullable Content waiting;
 
-    /**
-     * @param onPersisted called with each generation that is durable, in a later turn
-     */
+    /** @param onPersisted called asynchronously with the generation of each write that has become durable */
     QuorumStateStore(Disk disk, String directory, LongConsumer onPersisted, Consumer<DiskException> onFailure) {
         this.disk = disk;
         this.directory = directory;
@@ -67,7 +68,7 @@ final class QuorumStateStore {
         return "#crc32c " + CheckpointText.checksumOf(List.of(state)) + "\n";
     }
 
-    /** The content of the file for a state. */
+    /** Appends the checksum line to a serialized quorum state. */
     static byte[] withChecksum(byte[] bytes) {
         String state = new String(bytes, StandardCharsets.UTF_8);
         return (state + "\n" + checksumLine(state)).getBytes(StandardCharsets.UTF_8);
@@ -108,7 +109,7 @@ final class QuorumStateStore {
         onPersisted.accept(generation);
     }
 
-    /** Whether the file exists without a checksum. Kafka writes it at each start. */
+    /** Returns whether Apache Kafka last wrote the file. Kafka rewrites it on every startup, without a checksum. */
     static boolean isOfKafka(Disk disk, String directory) {
         try {
             byte[] bytes =
@@ -116,7 +117,7 @@ final class QuorumStateStore {
             String text = bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
             return text.endsWith("}") && !text.contains("\n");
         } catch (DiskException | CorruptFileException e) {
-            // The quorum reports that when it reads its state.
+            // The error is reported later, when the quorum reads its state.
             return false;
         }
     }

@@ -8,7 +8,7 @@ import dev.seedlog.raft.RaftRequest;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** Shows the voters to the controller of this node, and passes its removals to the Raft kernel. */
+/** Gives the local controller a view of the voter set, and forwards voter removals to the Raft kernel. */
 final class QuorumVoters implements Voters {
     private final RaftDriver driver;
     private final IntSupplier kraftVersion;
@@ -46,7 +46,7 @@ final class QuorumVoters implements Voters {
         RaftRequest removal = new RaftRequest.RemoveVoter(driver.settings().clusterId(),
                 requireNonNull(driver.voters().voter(nodeId)).key());
         driver.later(() -> driver.handle(removal, (response, none) -> {
-            // The controller sees the result in the voters.
+            // The response is not needed: the controller observes the outcome in the voter set.
         }));
     }
 }

@@ -42,18 +42,42 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a replica of the metadata log on disk, network and clock: it opens the log, runs the kernel, and repairs. */
+/**
+ * Runs this node's replica of the metadata log by connecting the Raft state machine to the disk, network and clock.
+ *
+ * <p>{@link RaftKernel} implements KRaft but performs no I/O. The driver turns requests, responses, timeouts and disk
+ * completions into kernel inputs. For each input, the kernel returns a list of effects, which {@link RaftEffects}
+ * executes. One input and its effects make up a <i>step</i>. For example, {@link #append} on the leader queues a batch,
+ * and {@link #endTurn} writes it and requests a flush. The completed flush and the followers' fetches arrive as later
+ * inputs. Once a majority has flushed the batch, the driver notifies the {@link RaftListener} of the commit.
+ *
+ * <p>If the log or a snapshot is corrupt, the driver discards the kernel, quarantines the files and starts a new kernel
+ * on an empty log ({@link MetadataRepair}). Corruption is fatal if there is no other voter to fetch from, or if it
+ * affects a controller's recorded vote. A failure of the log directory is also fatal.
+ *
+ * <p>The driver is confined to one shard's event loop thread, and maintains these invariants:
+ * <ul>
+ * <li>The kernel receives inputs only in the RUNNING state. Inputs in other states are dropped.
+ * <li>Steps never nest. An input that is produced during a step is queued ({@link KernelSteps}).
+ * <li>Commits and role changes are announced between steps, so the listener may append in response.
+ * <li>A repair starts only after the old kernel's quorum state and snapshot writes have finished.
+ * </ul>
+ */
 public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driver {
 
-    /** The states of a replica, in order. FAILED may follow any other, and OPENING follows DAMAGED. */
+    /**
+     * The replica lifecycle, normally NEW, OPENING, RUNNING, STOPPED. Corruption leads from OPENING or RUNNING to
+     * DAMAGED, and then back to OPENING. STOPPED and FAILED are terminal, and can be reached from any of the other
+     * four.
+     */
     public enum State {
-        /** Nothing yet. */
+        /** The replica has not been started. */
         NEW,
         /** The log is being opened. */
         OPENING,
         /** The replica is a member of the quorum. */
         RUNNING,
-        /** The log is damaged. The replica waits for its last writes, then opens an empty log to fetch it again. */
+        /** The log is corrupt. The replica waits for pending writes, then opens an empty log and fetches again. */
         DAMAGED,
         /** The replica has left the quorum. */
         STOPPED,
@@ -78,23 +102,36 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     private final Timer repairTimer;
     private final ClusterMembership membership;
     private final QuorumPeers peers;
+    /** The history of voter sets and kraft.version levels. Rebuilt whenever the log is opened. */
     private ControlHistory controls;
+    /** The lifecycle state. Changed only by {@link #become}, which validates the transition. */
     private State state = State.NEW;
+    /** The most recent attempt to open the log. Each repair creates a new instance. */
     @LateInit
     private QuorumOpening opening;
+    /** A description of the most recently detected corruption, or null if none has been detected. */
     private @Nullable String damage;
+    /** The metadata log, or null until it is first opened. Replaced by a repair. */
     private @Nullable PartitionLog log;
+    /** Reads batches from the current log. */
     @LateInit
     private MetadataLogReader reader;
+    /** Executes the kernel's effects. Created and replaced together with the kernel. */
     private @Nullable RaftEffects effects;
+    /** Null until the log is open. After corruption, refers to the old kernel until the new log is open. */
     private @Nullable RaftKernel kernel;
+    /** Whether the warning about a node trying to join this standalone node has been logged. */
     private boolean hasRejectedJoin;
+    /** Whether partition logs were found at startup, which proves that the cluster is not new. */
     private boolean hasPartitions;
+    /** The base offset assigned during the current {@link #append} call, or -1 if nothing was appended. */
     private long appendedAt = NO_OFFSET;
+    /** The id of the next append request to the kernel. */
     private long nextHandle;
+    /** The completion callback of the shutdown in progress, or null if no shutdown is in progress. */
     private @Nullable Runnable onShutdown;
 
-    /** Creates a replica whose log directory is open. */
+    /** Creates a replica. The log directory must already be open. */
     public RaftDriver(ShardEnv env, LogDirectory directory, QuorumSettings settings, BatchBuilder builder,
             RecordReader recordReader, QuorumObserver observer,
             RaftListener listener) {
@@ -117,7 +154,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         this.controls = new ControlHistory(settings.staticVoters());
     }
 
-    /** Reports the work of this replica, and its connections to others. */
+    /** Reports Raft metrics and peer connection metrics. */
     void report(MetricReport report) {
         peers.report(report);
         if (effects != null) {
@@ -125,7 +162,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         }
     }
 
-    /** Starts to open the log. The replica joins the quorum in a later turn. */
+    /** Starts opening the log. The replica joins the quorum asynchronously, once the log is open. */
     public void start(boolean nodeHasPartitions) {
         hasPartitions = nodeHasPartitions;
         beginOpening();
@@ -139,7 +176,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
                         this::whileOpening);
     }
 
-    /** After a shutdown, the log must not be loaded any more: its directory is being closed. */
+    /** Runs {@code work} only in the OPENING state. Loading must not continue while shutdown closes the directory. */
     private void whileOpening(Runnable work) {
         if (state == State.OPENING) {
             guarded(work);
@@ -169,7 +206,10 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
                 hasPartitions, FormerVoters.wasSoleVoter(env.disk(), directory, settings)));
     }
 
-    /** Drops the kernel. The repair begins in a later turn, because the controller may be among the callers. */
+    /**
+     * Handles corruption by abandoning the kernel and scheduling a repair, if repair is possible. The repair is
+     * deferred because the controller may be on the current call stack.
+     */
     private void onDamage(CorruptFileException found) {
         if (state != State.OPENING && state != State.RUNNING) {
             return;
@@ -178,7 +218,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             controls = opening.controls();
         }
         if (found.path().endsWith(QuorumStateFile.NAME)) {
-            // No other replica knows this one's vote.
+            // The vote cannot be restored from another replica.
             fail(found.getMessage() + ". This controller cannot know how it has voted; " + MetaProperties.ADVICE);
         } else if (!MetadataRepair.hasSource(settings, controls.lastVoters(), state == State.RUNNING)) {
             fail(MetadataRepair.withoutOtherVoter(String.valueOf(found.getMessage())));
@@ -191,7 +231,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
             steps.clear();
             leave();
             repairTimer.startIn(0);
-            // The batches of this turn are in receive buffers, which are reused after it.
+            // Write queued batches now: they point into receive buffers that the next event loop iteration reuses.
             directory.turnWrites().writeAll();
         }
     }
@@ -248,7 +288,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         });
     }
 
-    /** Writes the appends of this turn, then requests the flushes for the kernel. */
+    /** Writes the records appended in this event loop iteration, then starts the flushes that the kernel requested. */
     public void endTurn() {
         if (state != State.RUNNING) {
             return;
@@ -259,7 +299,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
                 guarded(requireEffects()::requestFlushes);
                 runCallbacks();
             }
-            // Listeners of a commit may have appended.
+            // Repeat if a commit listener appended more records.
         } while (state == State.RUNNING && directory.health().isOnline() && requireEffects().wantsFlush());
         peers.releaseFrames();
     }
@@ -267,8 +307,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     /**
      * Appends a batch as the leader of an epoch.
      *
-     * @param batch a complete batch of {@code recordCount} records, valid until the end of the turn; its offset and
-     *     epoch are set here
+     * @param batch a complete batch of {@code recordCount} records, which must stay valid until the end of the event
+     *     loop iteration; this method sets the batch's offset and epoch
      * @return the offset of the first record; -1 if this replica does not lead that epoch
      */
     public long append(int epoch, int recordCount, SlicePayload batch) {
@@ -283,7 +323,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         appendedAt = baseOffset;
     }
 
-    /** Handles a request of another replica. The reply is called once, unless this replica fails. */
+    /** Handles a request from another replica. Calls {@code reply} exactly once, unless this replica fails. */
     public void handle(RaftRequest request, RaftReply reply) {
         if (state == State.RUNNING && isJoiningStandaloneNode(request)) {
             reply.reply(new RaftResponse.Rejected(ErrorCode.INVALID_REQUEST), Payload.EMPTY);
@@ -295,8 +335,8 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
     }
 
     /**
-     * Whether another node fetches from a sole voter without quorum settings. Such a voter would found a new cluster
-     * after the loss of its disk, so no node may depend on it.
+     * Returns whether another node is trying to fetch from this node although it is a sole voter without quorum
+     * settings. Such a voter would bootstrap a new cluster after losing its disk, so no other node may depend on it.
      */
     private boolean isJoiningStandaloneNode(RaftRequest request) {
         if (!settings.contacts().isStandalone() || voters().size() != 1
@@ -333,7 +373,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
 
     @Override
     public void shutdownCompleted() {
-        // The batches of this turn are in receive buffers, which are reused after it.
+        // Write queued batches now: they point into receive buffers that the next event loop iteration reuses.
         directory.turnWrites().writeAll();
         if (state == State.FAILED) {
             return;
@@ -385,7 +425,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         listener.onFatal(why);
     }
 
-    /** Runs {@code work}, and stops the replica if it fails. Damage in the log or a snapshot starts a repair. */
+    /** Runs {@code work}. Corruption starts a repair if possible; other storage or metadata errors are fatal. */
     void guarded(Runnable work) {
         try {
             work.run();
@@ -427,12 +467,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         return hasCurrentKernel() && requireKernel().caughtUp();
     }
 
-    /** Whether the log is being fetched again after damage. */
+    /** Whether the log is being fetched again because it was corrupt or lost. */
     boolean isUnderRepair() {
         return hasCurrentKernel() ? requireKernel().isUnderRepair() : damage != null;
     }
 
-    /** Whether this voter has no state, and has not heard from all others yet. */
+    /** Whether this voter started without any state and is still asking the other voters if the cluster is new. */
     boolean isSurveying() {
         return hasCurrentKernel() && requireKernel().isSurveying();
     }
@@ -461,7 +501,7 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         return requireKernel().role().name().toLowerCase(Locale.ROOT);
     }
 
-    /** The leader's address on this node's listener. */
+    /** The leader's address on the quorum listener, or null if the leader is unknown or is this node. */
     @Nullable HostPort leaderAddress() {
         return kernel == null || !quorumState().hasLeader() || quorumState().leaderId() == settings.nodeId() ? null
                 : kernel.leaderEndpoints().addressOf(settings.listener());
@@ -527,12 +567,12 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         state = next;
     }
 
-    /** The effects, which are created with the kernel. */
+    /** Returns the effect executor. The log must have been opened. */
     private RaftEffects requireEffects() {
         return requireNonNull(effects);
     }
 
-    /** The kernel, once the log has been opened. */
+    /** Returns the kernel. The log must have been opened. */
     private RaftKernel requireKernel() {
         return requireNonNull(kernel);
     }

@@ -34,7 +34,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes the kernel's effects on log, disk and network. */
+/**
+ * Performs the I/O that the Raft kernel requests: appending, flushing, truncating, transferring snapshots, persisting
+ * the vote and sending messages.
+ *
+ * <p>The kernel describes each action as a {@link RaftEffect}. Effects are executed in order, and asynchronous
+ * operations report their completion to the kernel as a {@link RaftInput}. Log flushes are deferred to the end of the
+ * event loop iteration, so that one flush covers all of the iteration's appends. An instance serves a single kernel,
+ * and is replaced when the log is repaired.
+ */
 final class RaftEffects {
 
     /** The callbacks to the driver. */
@@ -43,16 +51,16 @@ final class RaftEffects {
         /** Passes an input to the kernel, after the current step if there is one. */
         void give(RaftInput input);
 
-        /** Calls the listener between two steps, so that it may append. */
+        /** Schedules a callback to run between kernel steps, where it can safely append to the log. */
         void later(Runnable callback);
 
-        /** The current append has this base offset. */
+        /** Reports the base offset assigned to the append in progress. */
         void appended(long baseOffset);
 
         /** The kernel's shutdown is complete. */
         void shutdownCompleted();
 
-        /** Runs {@code work} unless the replica has stopped. Stops it if that fails. */
+        /** Runs {@code work} only if the replica is running. A failure stops the replica or starts a repair. */
         void whileRunning(Runnable work);
 
         /** Takes the log directory offline after a disk error. */
@@ -81,11 +89,17 @@ final class RaftEffects {
     private final MetadataLogReader logReader;
     private final CommitMark commitMark;
     private final MetadataScrubber scrubber;
+    /** The reply callbacks of the requests that the kernel has not yet responded to, by request id. */
     private final TreeMap<Long, RaftReply> replies = new TreeMap<>();
+    /** The id assigned to the most recent incoming request. */
     private long nextRequestId;
+    /** The kernel's latest outstanding flush request, or null. Truncation and snapshot installation cancel it. */
     private RaftEffect.@Nullable FlushLog flush;
+    /** Whether {@link #flush} has been passed on to the log. */
     private boolean flushRequested;
+    /** The input to deliver when the current truncation or snapshot installation completes, or null. */
     private @Nullable RaftInput whenAppendable;
+    /** The last downloaded snapshot that was corrupt. Used to avoid logging the same rejection repeatedly. */
     private SnapshotId lastRejected = SnapshotId.NONE;
 
     RaftEffects(Driver driver, QuorumSettings settings, RaftListener listener, ShardEnv env, BatchBuilder builder,
@@ -120,7 +134,7 @@ final class RaftEffects {
         snapshots.close();
     }
 
-    /** Rejects the requests that the kernel has not replied to, because it is dropped. */
+    /** Rejects all requests that still await a response. Called when the kernel is discarded. */
     void rejectPending() {
         while (!replies.isEmpty()) {
             replies.pollFirstEntry().getValue().reply(new RaftResponse.Rejected(ErrorCode.BROKER_NOT_AVAILABLE),
@@ -139,7 +153,7 @@ final class RaftEffects {
     }
 
     /**
-     * Registers the reply of a request.
+     * Registers the reply callback for an incoming request.
      *
      * @return the request id for the kernel
      */
@@ -188,7 +202,10 @@ final class RaftEffects {
         }
     }
 
-    /** A change of the voters is confirmed like any other change: after its commit is marked and applied. */
+    /**
+     * Sends a response. As with other metadata changes, a voter change is acknowledged only after the commit has been
+     * recorded in the {@link CommitMark} and applied.
+     */
     private void reply(RaftEffect.Reply reply) {
         if (reply.response() instanceof RaftResponse.VoterChange) {
             driver.later(() -> send(reply));
@@ -201,7 +218,7 @@ final class RaftEffects {
         requireNonNull(replies.remove(reply.requestId())).reply(reply.response(), Payload.EMPTY);
     }
 
-    /** A state with a leader only repeats the vote of its epoch. */
+    /** Logs a new vote. If the leader is already known, the state only repeats an earlier vote and is not logged. */
     private void reportVote(QuorumState state) {
         if (state.hasVoted() && !state.hasLeader()) {
             env.probes().report(LOG, new QuorumEvent.Voted(state.voted().id(), state.epoch()));
@@ -247,7 +264,7 @@ final class RaftEffects {
         } else if (effect instanceof RaftEffect.ReleaseLogBefore) {
             retention.apply();
         }
-        // The caller sees that the append has no offset.
+        // RejectAppend needs no action: the caller sees that no offset was assigned.
     }
 
     private void append(long baseOffset, int epoch, BufferSlice batch) {
@@ -260,7 +277,8 @@ final class RaftEffects {
 
     private void replyWithRecords(RaftEffect.ReplyWithRecords reply) {
         log.write();
-        // The follower would reject a damaged batch again and again. The loader verifies the newer ones.
+        // Verify committed batches before sending them, or the follower would keep rejecting a corrupt batch. Newer
+        // batches are verified by the metadata loader when they commit.
         long toOffset = reply.fromOffset() < log.highWatermark()
                 ? logReader.verifySome(reply.fromOffset(), reply.toOffset()) : reply.toOffset();
         LogRead read = log.read(reply.fromOffset(), Math.max(1, reply.maxBytes()), true, toOffset);
@@ -343,7 +361,7 @@ final class RaftEffects {
         return flush != null && !flushRequested && log.isAppendable();
     }
 
-    /** Requests the pending flushes, after the appends of this turn are written. */
+    /** Starts the pending flush. Called after this event loop iteration's appends have been written. */
     void requestFlushes() {
         if (flush != null && log.isAppendable()) {
             onFlushed();

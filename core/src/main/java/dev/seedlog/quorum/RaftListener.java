@@ -5,15 +5,17 @@ import dev.seedlog.raft.RaftRole;
 import dev.seedlog.raft.SnapshotId;
 import java.util.List;
 
-/** Callbacks of a replica, called between the steps of the kernel. */
+/**
+ * Receives events from the local metadata log replica. Unless noted otherwise, callbacks run between Raft kernel steps.
+ */
 public interface RaftListener {
 
     /** A snapshot replaces everything read from the log so far. {@link #onCommitted} follows with later records. */
     void onLoadSnapshot(SnapshotId id);
 
     /**
-     * Checks a snapshot from the leader before it replaces the log, and throws if it is of another history. This alone
-     * is called during a step.
+     * Checks a snapshot from the leader before it replaces the log, and throws if the snapshot conflicts with the local
+     * metadata history. Unlike the other callbacks, this method is called during a kernel step.
      */
     void checkSnapshot(SnapshotId id, List<MetadataRecord> records);
 
@@ -27,6 +29,6 @@ public interface RaftListener {
      */
     void onRole(RaftRole role, int epoch, int leaderId);
 
-    /** The node cannot continue: its metadata directory failed or contains invalid data. The last callback. */
+    /** Called when the node must stop because the metadata directory failed or is invalid. No callbacks follow. */
     void onFatal(String why);
 }

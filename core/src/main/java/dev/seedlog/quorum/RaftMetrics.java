@@ -29,7 +29,7 @@ final class RaftMetrics {
         this.fetched = new Meter("records", nanoTime);
         this.commitsMs = new RecentValues(nanoTime);
         this.electionsMs = new RecentValues(nanoTime);
-        // As in Kafka, the records of a batch share its time.
+        // As in Kafka, a batch's commit latency is divided by its record count.
         this.uncommitted = new CommitTimes(nanoTime, (records, nanos) -> commitsMs.add(nanos / NANOS_PER_MS / records));
     }
 
@@ -39,7 +39,7 @@ final class RaftMetrics {
         uncommitted.appended(lastOffset + 1, records);
     }
 
-    /** This replica has appended records of the leader. */
+    /** This replica has appended records fetched from the leader. */
     void fetched(long records) {
         fetched.mark(records);
     }
@@ -49,7 +49,7 @@ final class RaftMetrics {
         uncommitted.committed(highWatermark);
     }
 
-    /** The role has changed. An election begins with this replica's candidacy, and ends with any leader. */
+    /** Records a role change. Election latency runs from this replica's candidacy until any node becomes leader. */
     void role(RaftRole role) {
         if (role != RaftRole.LEADER) {
             uncommitted.clear();

@@ -6,19 +6,19 @@ import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.BiFunction;
 
-/** Receives the response to a request of the quorum. */
+/** Receives the local replica's response to an incoming Raft request. */
 @FunctionalInterface
 public interface RaftReply {
 
     /**
-     * The response, in this turn or a later one.
+     * Delivers the response, either immediately or in a later event loop iteration.
      *
-     * @param payload the batches of a fetch or the bytes of a snapshot, or {@link Payload#EMPTY}; the receiver takes
-     *     over the reference of a file region
+     * @param payload the fetched batches, the snapshot bytes, or {@link Payload#EMPTY}; if the payload is a file
+     *     region, the receiver takes ownership of the reference
      */
     void reply(RaftResponse response, Payload payload);
 
-    /** The reply that responds to a request. An exception in {@code message} fails that request alone. */
+    /** Returns a callback that responds to the given request. If {@code message} throws, only that request fails. */
     static RaftReply to(RequestContext context, BiFunction<RaftResponse, Payload, WireMessage> message) {
         return (response, payload) -> context.resume(() -> context.respond(message.apply(response, payload)));
     }

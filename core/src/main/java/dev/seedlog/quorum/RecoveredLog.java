@@ -25,12 +25,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a surviving copy as the metadata log of a stopped node. The new directory is complete and durable under a name
- * that nodes ignore before it takes the place of the old one, which is set aside. An interrupted run can be repeated.
+ * Installs a surviving copy of the metadata log on a stopped node during quorum recovery. The new log is first written
+ * and flushed in a staging directory that nodes ignore. The old directory is then quarantined, and the staging
+ * directory is renamed into place. An interrupted run can safely be repeated.
  */
 final class RecoveredLog {
 
-    /** The reason in the name of the directory that is set aside. */
+    /** The reason label that is included in the name of the quarantined directory. */
     static final String REASON = "before-recover";
 
     private final Disk disk;
@@ -48,7 +49,7 @@ final class RecoveredLog {
         this.segment = copy.batchBytes();
     }
 
-    /** Appends a batch to those of the copy. */
+    /** Appends a batch after the batches from the surviving copy. */
     void append(BufferSlice batch) {
         int position = segment.length;
         segment = Arrays.copyOf(segment, position + batch.lengthBytes());
@@ -81,7 +82,7 @@ final class RecoveredLog {
         checkpoint(LogFileNames.LOG_STARTS, startOffset);
         steps.add(next -> exchange(staged, next));
         if (identity != null) {
-            // Last, because a static voter does not start without it.
+            // Write meta.properties last, because a static voter does not start without this file.
             write(logDirectory, LogFileNames.META_PROPERTIES, identity.encode());
         }
         runNext(done);
@@ -106,7 +107,7 @@ final class RecoveredLog {
                 write(logDirectory, name, OffsetCheckpoint.encode(offsets));
             }
         } catch (CorruptFileException e) {
-            // It has no offset that could apply to the new log.
+            // Nodes ignore a corrupt checkpoint, so its stale offset cannot affect the new log.
         }
     }
 

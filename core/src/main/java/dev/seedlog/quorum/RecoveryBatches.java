@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Encodes the {@link RecoveryRecords} of a copy as the batches that continue its log.
+ * Encodes the {@link RecoveryRecords} that quorum recovery appends to a surviving copy of the metadata log.
  *
- * <p>All voters that are recovered from one copy write the same bytes. So a majority has them before the first
- * election, and every leader commits them (Raft, section 5.4).
+ * <p>The encoding is deterministic, so all voters recovered from the same copy write identical batches. A majority
+ * therefore has the batches before the first election, and any elected leader will commit them (Raft, section 5.4).
  */
 final class RecoveryBatches {
 
@@ -28,9 +28,9 @@ final class RecoveryBatches {
     }
 
     /**
-     * Passes on the batches, each valid only during the call.
+     * Passes the encoded batches to {@code log}. Each batch may only be used during the callback.
      *
-     * @return the offset after them
+     * @return the offset after the last batch
      */
     static long write(BatchBuilder builder, SurvivingCopy copy, Consumer<BufferSlice> log) {
         List<MetadataRecord> records = new ArrayList<>(RecoveryRecords.of(copy.image()));
@@ -52,8 +52,9 @@ final class RecoveryBatches {
     }
 
     /**
-     * An epoch between those of the old and the new quorum. It depends on the copy's end offset, because Raft takes
-     * logs with the same epoch at an offset for equal, and an operator may give different copies to the voters.
+     * Chooses an epoch between the old quorum's epoch and the new quorum's epoch. An operator may recover voters from
+     * different copies, and Raft assumes that logs with the same epoch at the same offset are identical up to there. To
+     * keep such logs distinguishable, the epoch is derived from the copy's end offset.
      */
     private static int epochAfter(OffsetAndEpoch end) {
         int half = QuorumRecovery.EPOCH_STEP / 2;

@@ -16,9 +16,10 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Encodes snapshot files (KIP-630): a control batch with the header and, since kraft.version 1, the version and the
- * voters (KIP-853); batches of metadata records; a control batch with the footer. Offsets start at 0, and all batches
- * have the snapshot's epoch. {@code bootstrap.checkpoint} has the same format.
+ * Encodes metadata snapshot files (KIP-630). A snapshot consists of a header control batch, batches of metadata
+ * records, and a footer control batch. From kraft.version 1, the header batch also contains the version and the voters
+ * (KIP-853). Offsets start at 0, and all batches carry the snapshot's epoch. {@code bootstrap.checkpoint} uses the same
+ * format.
  */
 final class SnapshotEncoder {
 

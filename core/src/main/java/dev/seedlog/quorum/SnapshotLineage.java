@@ -8,15 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a leader's snapshot can be a later state of the metadata that this node has committed. A snapshot has no
- * batches for {@link HistoryCheck} to compare, so its content must show another history.
+ * Checks that a snapshot from the leader could have evolved from this node's committed metadata. A snapshot does not
+ * contain the original log batches that {@link HistoryCheck} compares, so a conflicting history has to be detected from
+ * the contents, for example from a broker epoch that has decreased.
  */
 final class SnapshotLineage {
 
     private SnapshotLineage() {
     }
 
-    /** Describes why {@code later} cannot have evolved from {@code known}; null if it can. */
+    /** Returns why {@code later} cannot have evolved from {@code known}, or null if no conflict is found. */
     static @Nullable String contradiction(MetadataImage known, MetadataImage later, int nodeId) {
         for (BrokerImage broker : known.cluster().brokers().values()) {
             BrokerImage other = later.cluster().broker(broker.id());
@@ -33,7 +34,7 @@ final class SnapshotLineage {
                 return "its snapshot has an older state of topic " + topic.name();
             }
         }
-        // Each of these alone is legal: topics are deleted, and brokers are unregistered.
+        // Require both signs. Either is legitimate by itself: topics can be deleted, and brokers can be unregistered.
         boolean isUnrelated = !sharesTopic && !known.topics().byId().isEmpty() && isRegistered(known, nodeId)
                 && !isRegistered(later, nodeId);
         return isUnrelated ? "its snapshot has neither the registration of this node nor any of its topics" : null;

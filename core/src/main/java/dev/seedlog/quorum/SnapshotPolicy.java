@@ -4,7 +4,7 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 
 /**
- * When metadata snapshots are written, and how long they are kept with the log after them.
+ * Settings that control when metadata snapshots are written, and how long snapshots and the log are retained.
  *
  * @param maxBytesBetween {@code metadata.log.max.record.bytes.between.snapshots}
  * @param maxIntervalMs {@code metadata.log.max.snapshot.interval.ms}; 0 for no limit

@@ -70,8 +70,8 @@ final class SnapshotReader {
     }
 
     /**
-     * Reads the committed state in a snapshot. The one at offset 0 has none: since Kafka 4.4, it has the records that
-     * the first leader is to append (KIP-1170).
+     * Reads the committed state in a snapshot. Metadata records in the snapshot at offset 0 are skipped: since Kafka
+     * 4.4, that snapshot holds bootstrap records, which the first leader has yet to append (KIP-1170).
      *
      * @throws CorruptFileException if the file is corrupt or incomplete
      */
@@ -138,9 +138,9 @@ final class SnapshotReader {
     }
 
     /**
-     * Passes on the batches of a log segment, up to the first corrupt one.
+     * Passes the batches of a log segment to the visitor, stopping at the first corrupt batch.
      *
-     * @return true if none is corrupt
+     * @return true if all batches are intact
      */
     boolean forEachWholeBatch(String path, BatchVisitor visitor) {
         try {
@@ -151,7 +151,10 @@ final class SnapshotReader {
         }
     }
 
-    /** The first position from {@code from} on where a batch with this base offset may begin; -1 if there is none. */
+    /**
+     * Scans forward from file position {@code from} for a possible start of a batch with the given base offset. Returns
+     * the position, or -1 if there is no match.
+     */
     long findOffset(String path, long from, long baseOffset) {
         DiskFile file = open(disk, path);
         try {
@@ -173,7 +176,7 @@ final class SnapshotReader {
     }
 
     /**
-     * Passes on the batches of a file from a position on.
+     * Passes the batches of a file to the visitor, starting at file position {@code from}.
      *
      * @throws CorruptFileException at the first batch that is corrupt or incomplete
      */
@@ -200,9 +203,9 @@ final class SnapshotReader {
     }
 
     /**
-     * Opens a file that was listed before.
+     * Opens a file that was found in an earlier directory listing.
      *
-     * @throws CorruptFileException if it was deleted since
+     * @throws CorruptFileException if the file has since been deleted
      */
     static DiskFile open(Disk disk, String path) {
         try {

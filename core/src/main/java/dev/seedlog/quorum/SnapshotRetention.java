@@ -7,8 +7,9 @@ import dev.seedlog.raft.SnapshotId;
 import java.util.List;
 
 /**
- * Deletes old snapshots and the log before the oldest remaining one: those older than {@code
- * metadata.max.retention.ms}, or until snapshots and log take at most {@code metadata.max.retention.bytes}. The latest
+ * Enforces retention on the metadata log. The oldest snapshot is deleted if it is older than
+ * {@code metadata.max.retention.ms}, or if the snapshots and the log together exceed
+ * {@code metadata.max.retention.bytes}. Log records before the oldest remaining snapshot are deleted too. The latest
  * snapshot is always kept.
  */
 final class SnapshotRetention {

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots in the metadata log's directory. A new one is written to a temporary file, flushed and renamed. It is
- * valid when the directory is flushed, too.
+ * Manages the snapshot files in the metadata log directory. A new snapshot is written to a temporary file, flushed and
+ * renamed. The snapshot becomes available only after the directory has also been flushed.
  */
 final class SnapshotStore {
 
@@ -38,7 +38,7 @@ final class SnapshotStore {
         this.directory = directory;
     }
 
-    /** Lists the snapshots, and deletes incomplete and deleted ones. */
+    /** Scans the directory for snapshots, and removes files that are incomplete or marked for deletion. */
     void open() {
         sizes.clear();
         for (DirectoryEntry entry : disk.list(directory)) {
@@ -100,7 +100,7 @@ final class SnapshotStore {
         return finishing > 0;
     }
 
-    /** A part of a complete snapshot. The caller owns the reference. */
+    /** Returns a byte range of a complete snapshot. The caller must release the region. */
     FileRegion region(SnapshotId id, long position, int maxBytes) {
         DiskFile file = SnapshotReader.open(disk, path(id));
         try {
@@ -110,7 +110,7 @@ final class SnapshotStore {
         }
     }
 
-    /** Writes a snapshot. {@code done} is called in a later turn, when it is durable. */
+    /** Writes a snapshot, and calls {@code done} asynchronously once the snapshot is durable. */
     void write(SnapshotId id, byte[] bytes, DiskDone done) {
         DiskFile file = create(id);
         file.write(0, new BufferSlice[] {BufferSlice.of(bytes)}, 1);
@@ -137,7 +137,7 @@ final class SnapshotStore {
         }
     }
 
-    /** Completes a received snapshot. {@code done} is called in a later turn, when it is durable. */
+    /** Completes a snapshot download, and calls {@code done} asynchronously once the snapshot is durable. */
     void finishDownload(SnapshotId id, DiskDone done) {
         DiskFile file = download;
         download = null;

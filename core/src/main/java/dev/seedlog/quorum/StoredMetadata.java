@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the metadata on a disk without a change or a lock, whichever software has written it. Any feature level is
- * accepted. Damage ends the reading early: a node repairs or reports it when it opens the log.
+ * Reads the metadata that Seedlog or Apache Kafka has stored on disk, without modifying or locking any files. Any
+ * feature level is accepted. Reading stops at the first corruption, which the node repairs or reports later when it
+ * opens the log.
  *
- * <p>The result is the state after the latest snapshot and the log that follows it. The bootstrap records count only if
- * this node may yet append them to an empty log.
+ * <p>The resulting image reflects the latest snapshot and the log that follows it. Bootstrap records are included only
+ * if the log is empty and this node might still append them.
  */
 public final class StoredMetadata {
 
@@ -51,7 +52,7 @@ public final class StoredMetadata {
     }
 
     /**
-     * Returns the image of a node's records of these types.
+     * Builds a metadata image from the node's stored records, applying only the given record types.
      *
      * @throws MetadataReplayException if the type or version of any record is unknown
      * @throws CorruptFileException if the file with the bootstrap records is corrupt
@@ -63,7 +64,7 @@ public final class StoredMetadata {
         return stored.image;
     }
 
-    /** Whether Kafka has used the metadata log in a log directory last. */
+    /** Returns whether the metadata log in the given log directory was last used by Apache Kafka. */
     public static boolean isOfKafka(Disk disk, String logDirectory) {
         return QuorumStateStore.isOfKafka(disk, logDirectory + "/" + QuorumOpening.PARTITION);
     }
@@ -90,7 +91,7 @@ public final class StoredMetadata {
             try {
                 take(files.read(partition + "/" + snapshot.fileName(), snapshot.endOffset() - 1).records());
             } catch (CorruptFileException e) {
-                // The replica repairs or reports that when it opens the log.
+                // The replica repairs or reports the corruption when it opens the log.
                 return;
             }
         }
@@ -112,7 +113,7 @@ public final class StoredMetadata {
         }
     }
 
-    /** Reads up to the first damage, which recovery handles later. Segments before the snapshot are skipped. */
+    /** Reads up to the first corruption, which recovery handles later. Segments before the snapshot are skipped. */
     private void readLog(TreeMap<Long, String> segments, long from) {
         Long first = segments.floorKey(from);
         for (Map.Entry<Long, String> segment : (first == null ? segments : segments.tailMap(first)).entrySet()) {
@@ -125,7 +126,7 @@ public final class StoredMetadata {
 
     private void takeFrom(long offset, String path, RecordBatch batch) {
         if (batch.baseOffset() != nextOffset) {
-            // A misdirected write has a valid checksum, but its records are no metadata.
+            // A batch from a misdirected write has a valid checksum, but does not contain metadata records.
             throw new CorruptFileException(path, "offset " + batch.baseOffset() + " follows " + (nextOffset - 1));
         }
         nextOffset = batch.nextOffset();

@@ -26,7 +26,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One node's copy of the metadata log, as {@link QuorumRecovery} finds it on a disk. */
+/** A copy of one node's metadata log that {@link QuorumRecovery} can use to rebuild a lost quorum. */
 final class SurvivingCopy {
 
     private static final long MS_PER_SECOND = 1_000;
@@ -62,7 +62,7 @@ final class SurvivingCopy {
     }
 
     /**
-     * The copies at a path: the log in use and, during a repair, the files that were set aside.
+     * Returns the copies found at a path: the live log and, if a repair is pending, each set of quarantined files.
      *
      * @param source a log directory, or the directory of a metadata log
      */
@@ -86,7 +86,7 @@ final class SurvivingCopy {
         try {
             return QuorumStateStore.read(disk, directory).epoch();
         } catch (CorruptFileException e) {
-            // The new epoch is far above the log's.
+            // The stored epoch is not essential, because recovery picks an epoch far above the log's last epoch.
             return 0;
         }
     }
@@ -117,7 +117,7 @@ final class SurvivingCopy {
         return loader;
     }
 
-    /** Whether this copy has records that one Raft log cannot have together with those of a later copy. */
+    /** Returns whether this copy and a later copy contain records that cannot belong to the same Raft log. */
     boolean contradicts(SurvivingCopy later) {
         for (QuorumObserver.CommittedBatch batch : batches.values()) {
             QuorumObserver.CommittedBatch other = later.batches.get(batch.baseOffset());
@@ -130,7 +130,7 @@ final class SurvivingCopy {
         return !overlaps && owner != null && SnapshotLineage.contradiction(image, later.image, owner.nodeId()) != null;
     }
 
-    /** The lines that describe this copy to the operator. */
+    /** Returns output lines that describe this copy to the operator. */
     List<String> describe(long nowMs) {
         List<String> lines = new ArrayList<>();
         lines.add("  " + name());
@@ -158,18 +158,18 @@ final class SurvivingCopy {
                 + " min";
     }
 
-    /** The path and the node, for the operator. */
+    /** A display name that includes the path and the node id. */
     String name() {
         return source + (owner == null ? "" : " (node " + owner.nodeId() + ")")
                 + (ending.isEmpty() ? "" : ", files *" + ending);
     }
 
-    /** The path at which it was found. */
+    /** The path at which this copy was found. */
     String source() {
         return source;
     }
 
-    /** The id of its cluster; null if {@code meta.properties} was not copied with it. */
+    /** The cluster id, or null if {@code meta.properties} was not copied along with the log. */
     @Nullable String clusterId() {
         return owner == null ? null : owner.clusterId();
     }
@@ -188,12 +188,12 @@ final class SurvivingCopy {
         return files;
     }
 
-    /** The offset below which its node knew the log to be committed. Damage may have left less. */
+    /** The offset below which the source node knew the log to be committed. A corrupt copy may end earlier. */
     long committedOffset() {
         return committedOffset;
     }
 
-    /** The latest epoch that its node knew. */
+    /** The latest epoch known to the source node. */
     int knownEpoch() {
         return knownEpoch;
     }

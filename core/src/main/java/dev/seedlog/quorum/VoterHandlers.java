@@ -11,10 +11,10 @@ import dev.seedlog.wire.message.RemoveRaftVoterRequest;
 import java.util.Optional;
 
 /**
- * Handles AddRaftVoter, versions 0 and 1, and RemoveRaftVoter, version 0 (KIP-853), on the leader of the quorum. A
- * controller that is not the leader returns NOT_LEADER_OR_FOLLOWER.
+ * Handles AddRaftVoter, versions 0 and 1, and RemoveRaftVoter, version 0 (KIP-853), on the quorum leader. Any other
+ * controller returns NOT_LEADER_OR_FOLLOWER.
  *
- * <p>Gaps: the leader does not ask a new voter which versions of {@code kraft.version} it supports.
+ * <p>Limitation: the leader does not ask a new voter which {@code kraft.version} levels it supports.
  */
 public final class VoterHandlers {
 
