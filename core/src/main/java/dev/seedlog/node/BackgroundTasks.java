@@ -22,7 +22,7 @@ import dev.seedlog.replica.Replication;
 import dev.seedlog.replica.RoomChecks;
 import java.util.List;
 
-/** The work on a shard's replicas that no request asks for: retention, compaction, ISR checks and repairs. */
+/** Runs background maintenance for a shard's replicas, including retention, compaction, ISR checks and log repair. */
 final class BackgroundTasks {
     private final Shards shards;
     private final List<String> directories;
@@ -36,7 +36,7 @@ final class BackgroundTasks {
     /**
      * Creates the tasks without starting them.
      *
-     * @param sliceWork the work of a compaction in one turn
+     * @param sliceWork the amount of compaction work allowed per event loop iteration
      */
     BackgroundTasks(ShardEnv env, NodeConfig config, Replicas replicas, Replication replication, Codecs codecs,
             long sliceWork, ShardControllerRequests controller) {
@@ -81,7 +81,7 @@ final class BackgroundTasks {
         cleaner.settings(CleanerConfig.of(config, shards));
     }
 
-    /** The shard's part of the broker's set-aside bytes. */
+    /** This shard's contribution to the total size of the broker's quarantined files, in bytes. */
     long setAsideBytes() {
         return setAside.sizeBytes();
     }

@@ -1,12 +1,13 @@
 package dev.seedlog.node;
 
 /**
- * The states of a node between its start and its end, in order. STOPPING may follow any other. JOINING is skipped if
- * the cluster id is known, and a controller without the broker role serves as soon as the metadata is loaded.
+ * The lifecycle states of a node, in order from startup to shutdown. STOPPING can be entered from any earlier state.
+ * JOINING is skipped if the cluster id is known, and a controller-only node goes directly from LOADING_METADATA to
+ * SERVING.
  */
 enum BootState {
 
-    /** Nothing yet. */
+    /** The node has not been started. */
     NEW,
     /** No log directory has a cluster id, so the node asks the controllers for it. */
     JOINING,
@@ -14,7 +15,7 @@ enum BootState {
     OPENING_DIRECTORIES,
     /** Opens the metadata log and applies its committed records. */
     LOADING_METADATA,
-    /** Recovers the logs of partitions. */
+    /** Recovers the partition logs. */
     RECOVERING_LOGS,
     /** Opens the listeners and registers with the controller. */
     REGISTERING,
@@ -22,7 +23,7 @@ enum BootState {
     UNFENCING,
     /** Serves clients; a controller without the broker role serves the quorum and brokers. */
     SERVING,
-    /** Moves its leaderships to other nodes, and flushes its logs. */
+    /** Transfers leadership to other nodes and flushes the logs. */
     STOPPING,
     /** Everything is closed. */
     STOPPED;

@@ -34,12 +34,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The broker's connection to the controller (KIP-631): registration, heartbeats with the metadata offset that it has
- * applied, and controlled shutdown.
+ * Manages a broker's registration, heartbeats and controlled shutdown (KIP-631). This is the counterpart of Kafka's
+ * {@code BrokerLifecycleManager}.
+ *
+ * <p>The controller needs to know whether a broker is alive and has current metadata before making it a partition
+ * leader. The broker first registers to obtain a broker epoch, and starts out fenced. It then sends periodic heartbeats
+ * that carry its last applied metadata offset. After {@link #readyToUnfence}, the heartbeats ask the controller to
+ * unfence the broker. After {@link #beginShutdown}, they ask the controller to transfer partition leadership to other
+ * brokers.
+ *
+ * <p>At most one request is in flight, and the state only moves forward. Failed requests are retried with exponential
+ * backoff, but failing to register within {@code initial.broker.registration.timeout.ms} is fatal.
  */
 public final class BrokerLifecycle {
 
-    /** The states, in order. SHUTTING_DOWN may follow any other. */
+    /** The lifecycle states, in order. States may be skipped, but are never revisited. */
     public enum State {
         /** No request was sent yet. */
         NEW,
@@ -49,15 +58,15 @@ public final class BrokerLifecycle {
         FENCED,
         /** Unfenced. The controller may fence the broker again for a while. */
         RUNNING,
-        /** The registration was removed while the broker ran. Only a new process registers again. */
+        /** The broker was unregistered while running. It does not register again until it is restarted. */
         UNREGISTERED,
-        /** Waits until other brokers have taken over its leaderships. */
+        /** Waiting for partition leadership to be transferred to other brokers. */
         SHUTTING_DOWN,
         /** The broker may stop. No more heartbeats are sent. */
         STOPPED
     }
 
-    /** Receives the results. */
+    /** Receives broker lifecycle events. */
     public interface Listener {
 
         /** The broker was unfenced. Called once. */
@@ -66,7 +75,7 @@ public final class BrokerLifecycle {
         /** The broker may stop. Called once. */
         void onShutdownReady();
 
-        /** The controller rejected the broker. */
+        /** The broker failed to register before the registration timeout, and must stop. */
         void onFatal(String why);
     }
 
@@ -89,23 +98,33 @@ public final class BrokerLifecycle {
     private final StorageReporter storage;
     private final RepeatedEvents rejections = new RepeatedEvents(LOG::warn);
     private State state = State.NEW;
+    /** The epoch assigned by the controller, or -1 before registration. */
     private long brokerEpoch = -1;
+    /** Whether the broker is ready for clients, so that heartbeats ask for unfencing. */
     private boolean ready;
+    /** Whether a registration or heartbeat request is in flight. */
     private boolean awaiting;
+    /** Whether an immediate heartbeat was requested while another request was in flight. */
     private boolean urgent;
+    /** Whether the broker must register again because the metadata does not list its log directories. */
     private boolean directoriesUnknown;
     /** Whether the last image had the registration of this process. */
     private boolean isInMetadata;
     /** The last registration of another process with this broker id. */
     private @Nullable BrokerImage other;
+    /** The monotonic time at which the broker epoch of {@link #other} was first seen. */
     private long otherSinceNanos;
     /** The last broker epoch in which another process was unfenced. */
     private long otherLiveEpoch = -1;
+    /** The backoff before the next retry. */
     private long retryMs = FIRST_RETRY_MS;
+    /** The ids of the offline log directories, sent in every heartbeat. */
     private List<Uuid> offlineDirectories = List.of();
-    /** Null until the broker follows the metadata, which may change them. */
+    /** The cordoned log directories. Null until the broker applies metadata, which may override the setting. */
     private @Nullable List<Uuid> cordonedDirectories;
+    /** The most recently flushed log directory epochs, sent in every heartbeat. */
     private DirectoryEpochs directoryEpochs = DirectoryEpochs.NONE;
+    /** The most recent request error, for diagnostics. Reset to null by a successful registration. */
     private @Nullable String lastProblem;
 
     /**
@@ -143,8 +162,8 @@ public final class BrokerLifecycle {
     }
 
     /**
-     * Sends a heartbeat at once. The connection for heartbeats was closed, so the controller may consider this broker
-     * dead.
+     * Sends a heartbeat immediately. Called when the heartbeat connection closes or the quorum leader changes, because
+     * the controller may otherwise consider this broker dead.
      */
     public void sendHeartbeatNow() {
         if (state == State.FENCED || state == State.RUNNING) {
@@ -158,7 +177,7 @@ public final class BrokerLifecycle {
         sendNow();
     }
 
-    /** Reports the cordoned log directories. A broker without any other gets no new replicas (KIP-1066). */
+    /** Reports the cordoned log directories. If all are cordoned, the broker is assigned no new replicas (KIP-1066). */
     public void directoriesCordoned(List<Uuid> cordoned) {
         List<Uuid> before = cordonedDirectories == null ? List.of() : cordonedDirectories;
         cordonedDirectories = List.copyOf(cordoned);
@@ -168,15 +187,16 @@ public final class BrokerLifecycle {
         }
     }
 
-    /** Reports the flushed epochs of the log directories with the following heartbeats. */
+    /** Sets the flushed log directory epochs to include in subsequent heartbeats. */
     public void directoryEpochsFlushed(DirectoryEpochs epochs) {
         directoryEpochs = epochs;
     }
 
     /**
-     * Applies new metadata. The broker is registered as soon as the metadata contains this process, even without a
-     * response, since a slow controller may always respond too late. If the metadata has only supported log directories
-     * since then (KIP-858), the broker registers again with its directories.
+     * Applies new metadata. The broker counts as registered as soon as the metadata contains its incarnation id, even
+     * without a response, because a slow controller might never respond before the request times out. If the metadata
+     * version gained log directory support (KIP-858) after the broker registered, the broker registers again to report
+     * its directories.
      */
     public void onMetadata(MetadataImage image) {
         BrokerImage self = image.cluster().broker(brokerId);
@@ -313,9 +333,10 @@ public final class BrokerLifecycle {
     }
 
     /**
-     * Whether the delayed registration of an earlier process has replaced this one's. That process is dead, because
-     * this one has locked its directories. A live process with a copy of them is unfenced within a session timeout, and
-     * is never replaced after that.
+     * Returns whether a delayed registration request from an earlier process has replaced this process's registration.
+     * The earlier process must be dead, because this process holds the locks on the same log directories. A live
+     * process running on a copy of the directories would be unfenced within one session timeout, so this method waits
+     * that long and never returns true once such a process has been unfenced.
      */
     private boolean isReplacedByDeadProcess() {
         return other != null && other.epoch() > brokerEpoch && otherLiveEpoch < brokerEpoch
@@ -338,7 +359,7 @@ public final class BrokerLifecycle {
         timer.startIn(0);
     }
 
-    /** The response to a registration has no message. */
+    /** Adds an explanation to an error code, because the registration response has no error message field. */
     private static String explain(ErrorCode error) {
         return error + switch (error) {
             case INVALID_REGISTRATION -> ", usually because another broker has the directory.id of this one's"
@@ -384,7 +405,7 @@ public final class BrokerLifecycle {
         if (unfenced) {
             become(State.RUNNING);
         }
-        // Before the broker is unfenced, heartbeats are frequent, so that each step follows soon.
+        // Send heartbeats more often while waiting to be unfenced, to speed up startup.
         boolean soon = urgent || state == State.FENCED && ready;
         // The next heartbeat follows after broker.heartbeat.interval.ms at the latest.
         timer.startIn(urgent ? 0 : (soon ? Math.min(UNFENCE_INTERVAL_MS, timing.heartbeatIntervalMs())

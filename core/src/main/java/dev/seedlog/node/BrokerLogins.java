@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The logins of a broker's shard: those of clients at its listeners, and its own at other brokers. Both follow the
- * dynamic configuration (KIP-226) from the next login on.
+ * Manages SASL authentication on one broker shard, for both incoming client connections and outgoing inter-broker
+ * connections. Dynamic configuration changes (KIP-226) take effect at the next authentication.
  */
 final class BrokerLogins {
 
@@ -27,7 +27,7 @@ final class BrokerLogins {
 
     private final NodeConfig node;
     private final SaslListeners listeners;
-    /** The environment for connections to other brokers, with TLS if they need it, but without a login. */
+    /** The environment for inter-broker connections, with TLS if configured but without SASL. */
     private final ShardEnv transport;
     private final RejectedLogins rejected;
     private @Nullable NodeLogin login;
@@ -42,7 +42,7 @@ final class BrokerLogins {
         logInWith(node.sasl().brokerLogin());
     }
 
-    /** The listeners whose clients log in. */
+    /** The listeners that require SASL authentication. */
     SaslListeners listeners() {
         return listeners;
     }
@@ -53,12 +53,12 @@ final class BrokerLogins {
                 .observe(login == null ? transport : SaslNetwork.of(transport, () -> requireNonNull(credentials)));
     }
 
-    /** The logins of this shard that other nodes reject. */
+    /** The authentication failures on this shard's outgoing connections. */
     RejectedLogins rejected() {
         return rejected;
     }
 
-    /** Applies the dynamic configuration. An invalid one has no effect. */
+    /** Applies the dynamic configuration. An invalid configuration is logged and ignored. */
     void configure(Config current) {
         try {
             NodeSaslConfig sasl = node.sasl(current);
@@ -70,7 +70,7 @@ final class BrokerLogins {
         }
     }
 
-    /** The login uses {@code sasl.mechanism.inter.broker.protocol}. */
+    /** Updates the inter-broker credentials. Authentication uses {@code sasl.mechanism.inter.broker.protocol}. */
     private void logInWith(@Nullable NodeLogin next) {
         if (next != null && !next.equals(login)) {
             if (credentials != null) {

@@ -10,7 +10,10 @@ import dev.seedlog.quorum.QuorumObserver;
 import dev.seedlog.record.CodecInstances;
 import dev.seedlog.server.shard.ApiRouting;
 
-/** The program of a node with the roles broker, controller or both. */
+/**
+ * The entry point of a node that runs as a broker, a controller or both. Creates a {@link NodeShard} for the first
+ * shard (event loop) and a {@link WorkerShard} for each additional shard.
+ */
 public final class BrokerProgram implements NodeProgram {
 
     private final NodeConfig config;
@@ -25,7 +28,7 @@ public final class BrokerProgram implements NodeProgram {
         this(config, codecs, QuorumObserver.NONE);
     }
 
-    /** Creates the program of a node whose quorum is observed. */
+    /** Creates a node that reports metadata quorum events to the given observer. */
     public BrokerProgram(NodeConfig config, CodecInstances codecs, QuorumObserver observer) {
         this.observer = observer;
         this.config = config;

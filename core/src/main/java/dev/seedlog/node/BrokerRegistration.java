@@ -26,14 +26,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a broker's registration.
+ * The information that a broker sends to the controller when it registers.
  *
  * @param brokerId the node id
  * @param clusterId the cluster id
  * @param listeners the advertised listeners with their bound ports
  * @param rack {@code broker.rack}
  * @param logDirs the ids of the online log directories
- * @param previousBrokerEpoch the last broker epoch if no data was lost since, or -1 ({@link #previousEpoch})
+ * @param previousBrokerEpoch the previous broker epoch if no data has been lost since then, or -1
+ *     ({@link #previousEpoch})
  * @param evidence what the controller needs to find lost and unassigned logs
  * @param maxReplicas the number of replicas that the broker can hold
  */
@@ -49,11 +50,11 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     /**
-     * The state in which the broker found its log directories.
+     * The state of the log directories, which the controller uses to detect data loss.
      *
-     * @param histories the processes that used the online log directories before this one
+     * @param histories the earlier broker processes that used each online log directory
      * @param epochs the epochs of the online log directories
-     * @param unassigned the logs that recovered metadata does not assign to the broker
+     * @param unassigned the local logs that the metadata does not assign to this broker after a quorum recovery
      * @param stoppedCleanly whether the online log directories were closed in the previous broker epoch
      */
     public record Evidence(List<DirectoryHistory> histories, DirectoryEpochs epochs, UnassignedLogs unassigned,
@@ -64,9 +65,9 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     /**
-     * The present content for a node.
+     * Builds a registration from the node's current state.
      *
-     * @param metadata the metadata as far as the node knows it
+     * @param metadata the node's latest metadata image
      */
     static BrokerRegistration of(NodeParts node, Replicas replicas, MetadataImage metadata) {
         NodeConfig config = node.config();
@@ -93,11 +94,11 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     /**
-     * The broker epoch of the last registration if no online log directory has lost data since, otherwise -1.
-     * Directories that are offline do not count: their replicas cannot lead, and are checked when
-     * they are online again.
+     * Returns the broker epoch of the last registration if no online log directory has lost data since then, or -1
+     * otherwise. Offline directories are ignored: their replicas cannot become leaders, and are checked when the
+     * directory comes back online.
      *
-     * @param metadata the metadata as far as the node knows it
+     * @param metadata the node's latest metadata image
      */
     public static long previousEpoch(List<LogDirectory> directories, MetadataImage metadata, int brokerId) {
         BrokerImage registered = metadata.cluster().broker(brokerId);
@@ -112,16 +113,16 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         return registered.epoch();
     }
 
-    /** Whether the broker still has all the data of its last registration. */
+    /** Returns whether the broker has lost no data since its last registration. */
     private boolean hasLostNothing() {
         return previousBrokerEpoch != NO_EPOCH;
     }
 
     /**
-     * The content when the same process registers again. If data was lost before the process started, it never claims
-     * to have everything.
+     * Returns the registration to send when the same process registers again. If the first registration reported
+     * possible data loss, every later registration from this process does too.
      *
-     * @param now the content as for a first registration
+     * @param now a registration built from the node's current state
      */
     public BrokerRegistration again(BrokerRegistration now) {
         return hasLostNothing() ? now : new BrokerRegistration(now.brokerId, now.clusterId, now.listeners, now.rack,
@@ -143,9 +144,9 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
     }
 
     /**
-     * Writes to the log directories that a process is about to register, so that the next start can detect lost
-     * data. A directory that the registration does not contain comes last, because writing to it removes the trace of
-     * its earlier owner, and the process may crash in between.
+     * Records in each online log directory that this process is about to register, so that the next startup can detect
+     * data loss. Directories that are not part of the current registration are written last, because the write erases
+     * the evidence of their previous owner and the process may crash partway through.
      *
      * @param registered the current registration in the metadata
      * @param acksFlushed whether all acknowledged records are flushed from now on
@@ -179,7 +180,7 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
         }
     }
 
-    /** The request of a process. */
+    /** Builds the registration request for the process with the given incarnation id. */
     public BrokerRegistrationRequest request(Uuid incarnationId, Dialect dialect) {
         List<BrokerRegistrationRequest.Feature> features = new ArrayList<>();
         SupportedFeatures.of(dialect).ranges().forEach((name, range) -> features.add(
@@ -189,7 +190,8 @@ public record BrokerRegistration(int brokerId, String clusterId, List<BrokerRegi
                 hasLostNothing() ? new IntactSinceField(previousBrokerEpoch)
                         : DirectoryHistory.toField(evidence.histories),
                 evidence.epochs.toField(), evidence.unassigned.toField(), new ReplicaLimitField(maxReplicas));
-        // Kafka's controller cannot tell a killed broker from its backup, so its field claims only a clean shutdown.
+        // An Apache Kafka controller cannot distinguish a killed broker from a broker restored from a backup, so set
+        // the standard previousBrokerEpoch field only after a clean shutdown.
         long cleanEpoch = evidence.stoppedCleanly ? previousBrokerEpoch : NO_EPOCH;
         return BrokerRegistrationRequest.builder().brokerId(brokerId).clusterId(clusterId)
                 .incarnationId(incarnationId).listeners(listeners).features(features).rack(rack).logDirs(logDirs)

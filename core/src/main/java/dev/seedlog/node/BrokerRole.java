@@ -35,8 +35,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The broker role of a node: its partitions, clients, and registration. After the metadata is loaded, {@link NodeShard}
- * calls its steps in this order: recovery, registration, unfencing, serving.
+ * Runs the broker side of a node: partition replicas, client connections and registration with the controller.
+ *
+ * <p>Once the metadata is loaded, {@link NodeShard} starts the broker in four steps:
+ * <ul>
+ * <li>{@link #recover} recovers the partition logs on all shards.
+ * <li>{@link #register} opens the listeners and registers with the controller.
+ * <li>{@link #follow} starts the replicas once the registration appears in the metadata, and then requests unfencing.
+ * <li>{@link #serve} starts processing client requests once the broker is unfenced.
+ * </ul>
+ *
+ * <p>This order ensures that a restarted broker never acts as leader in a leader epoch that belonged to its previous
+ * process, and that all shards have applied the metadata before any client is served.
  */
 final class BrokerRole {
 
@@ -54,16 +64,23 @@ final class BrokerRole {
     private final DataPlane data;
     private final StorageReporter storage;
     private final CatchUp catchUp = new CatchUp();
-    /** Null until the logs are recovered, like the lifecycle. */
+    /** Handles client requests on this shard. Null until the logs are recovered. */
     private @Nullable ShardServing serving;
+    /** Sends the registration and heartbeats. Null until the logs are recovered. */
     private @Nullable BrokerLifecycle lifecycle;
-    /** The configuration and the quotas that connections were last limited by. */
+    /** The configuration from which the current connection limits were computed. */
     private @Nullable Config limited;
+    /** The quotas from which the current connection rate limits were computed. */
     private @Nullable TreePMap<QuotaEntity, TreePMap<String, Double>> quotas;
+    /** The active controller's last known API versions. */
     private PeerVersions controllerVersions = PeerVersions.CURRENT;
+    /** Whether {@link #follow} has been called. Metadata changes are ignored until then. */
     private boolean following;
+    /** Whether {@link #serve} has been called. */
     private boolean serves;
+    /** The last fencing state seen while serving, used to log each change once. */
     private boolean fenced;
+    /** Whether shutdown has started. */
     private boolean stopping;
 
     /**
@@ -115,8 +132,8 @@ final class BrokerRole {
     }
 
     /**
-     * Whether the metadata contains the registration of this process. Before that, no partition is led, because the
-     * metadata has leader epochs of an earlier process.
+     * Returns whether the metadata contains this process's registration. Until then, the broker must not lead any
+     * partition, because the leader epochs in the metadata belong to an earlier process.
      */
     boolean acceptsRegistration() {
         requireLifecycle().onMetadata(quorum.image());
@@ -124,7 +141,7 @@ final class BrokerRole {
         return self != null && self.incarnationId().equals(requireLifecycle().incarnationId());
     }
 
-    /** Starts to lead and follow partitions. When all shards do, asks the controller to unfence the broker. */
+    /** Starts the leader and follower replicas on all shards, then asks the controller to unfence the broker. */
     void follow() {
         data.start(quorum.image(), node.directories().requireClusterId());
         reportCordonedDirectories();
@@ -138,7 +155,10 @@ final class BrokerRole {
         channels.whenVersionsKnown(this::onControllerVersions);
     }
 
-    /** The heartbeat that unfences the broker calls this before any client is served. */
+    /**
+     * Passes the active controller's API versions to all shards. The heartbeat that unfences the broker triggers this
+     * call, so the versions are known before any client is served.
+     */
     private void onControllerVersions(PeerVersions versions) {
         if (versions != controllerVersions && !stopping) {
             controllerVersions = versions;
@@ -147,7 +167,7 @@ final class BrokerRole {
         }
     }
 
-    /** Applies committed metadata, unless the node was stopped during its start. */
+    /** Applies committed metadata, unless the node was stopped during startup. */
     void onMetadata(MetadataImage image, MetadataDelta delta) {
         if (!following) {
             return;
@@ -209,7 +229,7 @@ final class BrokerRole {
         }
     }
 
-    /** Handles a message of another shard. */
+    /** Handles a message from another shard. */
     void onMessage(int from, ShardMessage message) {
         if (message instanceof ShardControlMessage.AskController asked) {
             gateway.onMail(from, asked);
@@ -221,19 +241,19 @@ final class BrokerRole {
         }
     }
 
-    /** Writes what the turn appended, and completes the requests that waited for it. */
+    /** Writes the records appended in this event loop iteration, and completes the requests waiting for them. */
     void writeRecords() {
         data.endTurn();
     }
 
-    /** Sends the responses of the turn. */
+    /** Sends the responses produced in this event loop iteration. */
     void sendResponses() {
         if (serving != null) {
             serving.endTurn();
         }
     }
 
-    /** The messages of the turn have left. */
+    /** Called after this event loop iteration's messages to other shards have been sent or queued. */
     void mailLeft() {
         if (serving != null) {
             serving.mailLeft();
@@ -261,7 +281,7 @@ final class BrokerRole {
         }
     }
 
-    /** Closes the connections of clients. The logs are closed afterwards. */
+    /** Closes client connections and stops the replicas. The caller closes the logs afterwards. */
     void close() {
         if (serving != null) {
             serving.close();
@@ -269,7 +289,7 @@ final class BrokerRole {
         data.stop();
     }
 
-    /** Reports the partitions and requests of this shard. */
+    /** Reports this shard's partition and request metrics. */
     void report(MetricReport report) {
         data.report(report);
         NodeMetrics.reportCordons(data.replicas().directories(), report);
@@ -286,7 +306,7 @@ final class BrokerRole {
                 && catchUp.isComplete(quorum.image(), self, !node.directories().offline().isEmpty());
     }
 
-    /** The epoch of the registration; -1 without one. */
+    /** The broker epoch, or -1 if the broker has not registered. */
     long brokerEpoch() {
         return lifecycle == null ? NO_EPOCH : lifecycle.brokerEpoch();
     }
@@ -315,12 +335,12 @@ final class BrokerRole {
         return quorum.image().cluster().broker(config.nodeId());
     }
 
-    /** The lifecycle, once the registration has begun. */
+    /** Returns the lifecycle manager. {@link #register} must have been called. */
     private BrokerLifecycle requireLifecycle() {
         return requireNonNull(lifecycle);
     }
 
-    /** The serving part, once the registration has begun. */
+    /** Returns this shard's request handling. {@link #register} must have been called. */
     private ShardServing requireServing() {
         return requireNonNull(serving);
     }

@@ -12,20 +12,18 @@ import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Detects a dead broker with an idle connection from a controller to the broker's listener. If the process is killed,
- * its connections are closed and new ones are refused. Both together are the sign of a dead process ({@link
- * WatchState}).
+ * Lets a controller detect that a broker process has died, by keeping an idle connection open to the broker's listener.
+ * When a process is killed, its connections close and new connection attempts are refused. The broker is presumed dead
+ * only when both have been observed ({@link WatchState}).
  */
 final class BrokerWatch {
 
-    /** The delay between the two connection attempts that must be refused. */
+    /** The delay between the first refused connection attempt and the second attempt, which confirms it. */
     private static final long SECOND_LOOK_NANOS = Nanos.ofMillis(100);
     private static final long LONGEST_LOOK_NANOS = Nanos.ofSeconds(1);
     private static final long FIRST_RETRY_NANOS = Nanos.ofMillis(100);
     private static final long LAST_RETRY_NANOS = Nanos.ofSeconds(5);
-    /**
-     * A connection that was open for less time is opened again after a pause, in case the peer closes every connection.
-     */
+    /** If a connection closes sooner than this, reconnect with a backoff, in case the peer closes every connection. */
     private static final long BRIEF_NANOS = Nanos.ofSeconds(1);
 
     private final ShardEnv env;
@@ -41,9 +39,10 @@ final class BrokerWatch {
     private boolean stopped;
 
     /**
-     * Connects at once.
+     * Starts connecting immediately.
      *
-     * @param onGone called for each refused attempt from the second on, with the time when the connection was closed
+     * @param onGone called on the second and every later refused attempt, with the time at which the original
+     *     connection closed
      */
     BrokerWatch(ShardEnv env, HostPort address, LongConsumer onGone) {
         this.env = env;
@@ -58,7 +57,7 @@ final class BrokerWatch {
         return state;
     }
 
-    /** Connects again at once if the process seemed to be dead, because that may have changed. */
+    /** Reconnects immediately if the broker is presumed dead, to check whether that is still the case. */
     void lookAgain() {
         nextLookNanos = SECOND_LOOK_NANOS;
         if (state == WatchState.GONE && timer.armed()) {
@@ -66,7 +65,7 @@ final class BrokerWatch {
         }
     }
 
-    /** Closes the connection for good. */
+    /** Closes the connection and stops reconnecting. */
     void stop() {
         stopped = true;
         timer.stop();

@@ -13,16 +13,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects dead brokers long before their sessions expire. Every controller watches every unfenced broker, even if it is
- * not active: if a broker dies together with the active controller, the next one must know it at once.
+ * Detects dead brokers long before their sessions expire, to speed up failover. Standby controllers watch every
+ * unfenced broker just as the active controller does. If a broker dies together with the active controller, the next
+ * active controller therefore knows immediately.
  *
- * <p>A dead broker is only reported if three signs agree: the connection to it was closed; its address refused two new
- * ones; and the connection of its last heartbeat to this controller, if there was one, is closed, too. The controller
- * then decides whether to fence the broker early.
+ * <p>A broker is reported as dead only if all three conditions hold:
+ * <ul>
+ * <li>The controller's monitoring connection to the broker was closed.
+ * <li>The broker's address then refused two connection attempts.
+ * <li>The connection that carried the broker's last heartbeat to this controller, if any, is also closed.
+ * </ul>
+ *
+ * <p>The controller then decides whether to fence the broker before its session expires.
  */
 public final class BrokerWatches {
 
-    /** Receives dead brokers, perhaps repeatedly. */
+    /** Receives notifications of dead brokers. The same broker may be reported more than once. */
     @FunctionalInterface
     public interface Gone {
 
@@ -35,11 +41,11 @@ public final class BrokerWatches {
         void gone(int brokerId, long epoch, long sinceNanos);
     }
 
-    /** The connection of a broker's last heartbeat. */
+    /** The connection on which a broker's last heartbeat arrived. */
     private record Contact(long epoch, RequestOrigin from) {
     }
 
-    /** The watch of a registered process. */
+    /** The watch for one broker in one broker epoch. */
     private record Watched(long epoch, HostPort address, BrokerWatch watch) {
     }
 
@@ -54,7 +60,7 @@ public final class BrokerWatches {
 
     /**
      * @param nodeId this node, whose own broker is not watched
-     * @param listener the preferred listener of brokers; the default is their first
+     * @param listener the broker listener to connect to; falls back to each broker's first listener
      */
     public BrokerWatches(ShardEnv env, int nodeId, Optional<String> listener, Gone gone) {
         this.env = env;
@@ -94,14 +100,14 @@ public final class BrokerWatches {
                 .map(endpoint -> new HostPort(endpoint.host(), endpoint.port())).orElse(null);
     }
 
-    /** Records the connection of a heartbeat. */
+    /** Records the connection on which a heartbeat arrived. */
     public void heard(BrokerHeartbeatRequest heartbeat, RequestOrigin from) {
         if (cluster != null && cluster.broker(heartbeat.brokerId()) != null) {
             contacts.put(heartbeat.brokerId(), new Contact(heartbeat.brokerEpoch(), from));
         }
     }
 
-    /** This node has become the active controller or ceased to be: checks again the brokers that seemed to be dead. */
+    /** Rechecks the brokers that are presumed dead. Called when quorum leadership changes. */
     public void leadershipChanged() {
         watched.values().forEach(each -> each.watch.lookAgain());
     }

@@ -10,19 +10,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether a broker has rejoined its ISRs since it was last unfenced. A rolling restart waits for that before it
- * stops the next node.
+ * Tracks whether a broker has rejoined the ISRs of its partitions since it was last unfenced. This is part of the
+ * readiness check, which a rolling restart waits for before stopping the next node.
  *
- * <p>Each replica counts only until it has joined once, so a follower that lags under load does not make its broker
- * unready. A replica does not count while it cannot join: its partition has no leader, or its directory is offline.
- * Nor does one that a reassignment adds, because the partition has its former replicas without it.
+ * <p>A replica is tracked only until it first rejoins the ISR, so a follower that later lags under load does not make
+ * the broker unready. A replica is ignored while it cannot rejoin because the partition has no leader or the log
+ * directory is offline. Replicas being added by a reassignment are also ignored, because the partition still has its
+ * original replicas.
  */
 final class CatchUp {
 
-    /** The replicas that have not joined; null until the first question after an unfencing. */
+    /** The replicas that have not yet rejoined the ISR. Null until the first check after the broker is unfenced. */
     private @Nullable List<TopicPartitionId> lagging;
 
-    /** The broker was fenced, so it has to join its ISRs again. */
+    /** Resets the tracking, because a broker that was fenced has to rejoin its ISRs. */
     void restart() {
         lagging = null;
     }
@@ -30,8 +31,8 @@ final class CatchUp {
     /**
      * Whether an unfenced broker has caught up.
      *
-     * @param hasOfflineDirectory without one, a replica in an unknown directory was on a disk that has been replaced,
-     *     and is fetched again
+     * @param hasOfflineDirectory whether any log directory is offline. If not, a replica assigned to an unknown
+     *     directory was on a disk that has been replaced, and will be fetched again
      */
     boolean isComplete(MetadataImage image, BrokerImage broker, boolean hasOfflineDirectory) {
         List<TopicPartitionId> before = lagging == null ? findLagging(image, broker) : lagging;

@@ -23,13 +23,13 @@ import dev.seedlog.server.service.SaslHandlers;
 import dev.seedlog.wire.frame.Dialect;
 import java.util.function.Function;
 
-/** The APIs on controller listeners: those of the quorum, and those that the controller decides. */
+/** Registers the APIs served on controller listeners: the Raft APIs and the requests that the controller handles. */
 final class ControllerApis {
 
     private ControllerApis() {
     }
 
-    /** The table of the listeners, which open before {@link #register}. */
+    /** Creates an empty API table, so that the listeners can open before {@link #register} is called. */
     static ApiTable emptyTable(ShardEnv env) {
         return new ApiTable(Dialect.of(env));
     }

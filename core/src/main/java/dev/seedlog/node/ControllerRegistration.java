@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers this controller with the active one (KIP-919). It retries until the committed metadata contains this
- * process.
+ * Registers this controller with the active controller (KIP-919). Retries until the committed metadata contains this
+ * process's incarnation id.
  */
 public final class ControllerRegistration {
 
@@ -41,7 +41,7 @@ public final class ControllerRegistration {
     private boolean asking;
     private boolean stopped;
 
-    /** The registration begins with the first metadata. */
+    /** Prepares the registration request. Nothing is sent until the first metadata image arrives. */
     public ControllerRegistration(ShardEnv env, ControllerGateway active, NodeConfig config, Endpoints endpoints) {
         this.active = active;
         this.retry = env.timers().create("controller registration", this::ask);

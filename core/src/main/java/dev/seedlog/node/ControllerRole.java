@@ -48,8 +48,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controller role of a node: its listeners, its registration, and the detection of dead brokers. The listeners are
- * open before the quorum starts, because other voters must learn their ports; requests are served once it has started.
+ * Runs the controller side of a node: the controller listeners, controller registration and dead broker detection. The
+ * listeners are bound before the quorum starts, because their ports must be advertised to the other voters. Requests
+ * are processed only after the quorum has started.
  */
 final class ControllerRole {
 
@@ -72,7 +73,7 @@ final class ControllerRole {
     @LateInit
     private ControllerHost controller;
     private @Nullable ControllerRegistration registration;
-    /** Has the credentials of SCRAM. */
+    /** The latest committed metadata, used to look up SCRAM credentials and ACLs. */
     private MetadataImage committed = MetadataImage.EMPTY;
 
     /**
@@ -101,14 +102,14 @@ final class ControllerRole {
         listeners.open(connections, true);
     }
 
-    /** The addresses of the controller listeners, as the other voters need them. */
+    /** The controller listener addresses to advertise to the other voters. */
     Endpoints endpoints() {
         List<Endpoints.Endpoint> endpoints = new ArrayList<>();
         listeners.advertised().forEach((name, at) -> endpoints.add(new Endpoints.Endpoint(name, at)));
         return new Endpoints(endpoints);
     }
 
-    /** The state machine of the controller; {@code firstRecords} are appended if this node founds the cluster. */
+    /** Creates the controller state machine, which appends {@code firstRecords} if this node bootstraps the cluster. */
     Controller controller(List<MetadataRecord> firstRecords) {
         NodeLimits limits = NodeLimits.of(env, config);
         Controller made = new Controller(ControllerSettings.of(clusterId, config.nodeId(), config.config()),
@@ -123,7 +124,7 @@ final class ControllerRole {
         return made;
     }
 
-    /** Serves requests and registers this controller with the active one. */
+    /** Starts serving requests, and registers this controller with the active controller. */
     void start(MetadataQuorum started, ControllerHost host, ControllerChannels channels, Endpoints endpoints) {
         quorum = started;
         controller = host;
@@ -136,7 +137,7 @@ final class ControllerRole {
         registration = new ControllerRegistration(env, channels.lifecycle(), config, endpoints);
     }
 
-    /** Follows the committed metadata. */
+    /** Applies committed metadata. */
     void onMetadata(MetadataImage image) {
         committed = image;
         if (registration != null) {
@@ -145,7 +146,7 @@ final class ControllerRole {
         }
     }
 
-    /** Reports the requests of controller listeners. */
+    /** Reports request and connection metrics for the controller listeners. */
     void report(MetricReport report) {
         connections.report(report);
         counts.report(report, "controller-connections");
@@ -156,7 +157,7 @@ final class ControllerRole {
         return isCaughtUp() && requireNonNull(quorum).leaderId() >= 0;
     }
 
-    /** Whether the controller has all that was committed at its start, and may vote. */
+    /** Returns whether the controller has every record that was committed when it started, and is allowed to vote. */
     boolean isCaughtUp() {
         return quorum != null && quorum.isCaughtUp();
     }
@@ -179,7 +180,7 @@ final class ControllerRole {
         connections.close();
     }
 
-    /** Only the active controller fences the broker. */
+    /** Asks the local controller to fence a dead broker. Has no effect unless that controller is active. */
     private void onBrokerGone(int brokerId, long epoch, long sinceNanos) {
         controller.submit(active -> active.fenceEarly(brokerId, epoch, sinceNanos),
                 config.config().getInt(BrokerConfigKeys.BROKER_SESSION_TIMEOUT_MS), new Reply<Boolean>() {
@@ -193,7 +194,7 @@ final class ControllerRole {
 
                     @Override
                     public void reject(Rejection rejection) {
-                        // The watch reports the broker again.
+                        // No retry is needed: the watch keeps reporting the broker while it appears dead.
                     }
                 });
     }

@@ -37,7 +37,11 @@ import dev.seedlog.tier.TieredStorage;
 import dev.seedlog.wire.extension.StoreStatus;
 import java.util.List;
 
-/** The partitions of a shard with their log directories, recovery, maintenance and replication. */
+/**
+ * Assembles the storage and replication components for the partitions on one shard: log directories, log recovery,
+ * replicas, tiered storage and background maintenance. Each broker shard has its own instance. Client requests are
+ * handled separately, by {@link ShardServing}.
+ */
 final class DataPlane {
 
     private final Codecs codecs;
@@ -102,7 +106,7 @@ final class DataPlane {
         return (long) NodeLimits.REPLICA_BYTES * ofLogs.size() + ProducerBudget.sizeBytes(ofLogs);
     }
 
-    /** The shard's part of the broker's set-aside bytes. */
+    /** This shard's contribution to the total size of the broker's quarantined files, in bytes. */
     long setAsideBytes() {
         return tasks.setAsideBytes();
     }
@@ -202,7 +206,7 @@ final class DataPlane {
         return owners;
     }
 
-    /** Ends all leaderships without closing the logs, which happens next. */
+    /** Stops the replicas, including leaders, and all background work. The caller closes the logs afterwards. */
     void stop() {
         recovery.stop();
         tasks.stop();
@@ -214,7 +218,7 @@ final class DataPlane {
         brokers.close();
     }
 
-    /** Writes the appends of this turn, then completes the requests that waited for them. */
+    /** Writes the records appended in this event loop iteration, then completes the requests waiting for them. */
     void endTurn() {
         replicas.endTurn();
         turns.endTurn();

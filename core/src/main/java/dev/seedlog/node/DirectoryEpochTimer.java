@@ -11,7 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Advances the epochs of a broker's log directories every {@code seedlog.directory.epoch.interval.ms}. */
+/**
+ * Increments the epoch stored in each log directory every {@code seedlog.directory.epoch.interval.ms}. The controller
+ * records these epochs, so it can recognize a directory restored from a backup by its outdated epoch.
+ */
 final class DirectoryEpochTimer {
 
     private final List<LogDirectory> directories;
@@ -27,7 +30,7 @@ final class DirectoryEpochTimer {
         this.timer = timers.create("directory epoch", this::advance);
     }
 
-    /** The epochs of those directories that are open. */
+    /** Returns the epochs of the open directories. */
     static DirectoryEpochs epochsOf(List<LogDirectory> directories) {
         SortedMap<Uuid, Long> epochs = new TreeMap<>();
         open(directories).forEach(each -> epochs.put(each.directoryId(), each.epoch().value()));
@@ -38,7 +41,10 @@ final class DirectoryEpochTimer {
         return directories.stream().filter(each -> each.state() == LogDirectory.State.OPEN).toList();
     }
 
-    /** Starts after the registration. Before it, a restored directory could catch up with its stored epoch. */
+    /**
+     * Starts the timer. Call only after registration: otherwise a restored directory could catch up with the epoch that
+     * the controller has recorded, and the restore would go undetected.
+     */
     void start() {
         timer.startIn(intervalNanos);
     }

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The options of {@code FormatProgram}.
+ * Options for {@code FormatProgram}.
  *
  * @param clusterId the id of the cluster
- * @param voters the first dynamic voters; equal for all controllers that found the cluster
+ * @param voters the initial dynamic voters; must be the same on all controllers that bootstrap the cluster
  * @param ignoreFormatted whether formatted directories are left as they are; otherwise they are rejected
- * @param features the first feature levels of the cluster; equal for all of its controllers
- * @param credentials the first credentials of SCRAM; equal for all of its controllers
+ * @param features the initial feature levels; must be the same on all controllers
+ * @param credentials the initial SCRAM credentials; must be the same on all controllers
  */
 public record FormatOptions(String clusterId, InitialVoters voters, boolean ignoreFormatted, ClusterFeatures features,
         List<MetadataRecord> credentials) {
@@ -23,7 +23,8 @@ public record FormatOptions(String clusterId, InitialVoters voters, boolean igno
     /**
      * Copies the credentials.
      *
-     * @throws ConfigException if the cluster id is invalid, or the metadata version has no credentials
+     * @throws ConfigException if the cluster id is invalid, or credentials are given for a metadata version that does
+     *     not support SCRAM
      */
     public FormatOptions {
         if (clusterId.isBlank() || clusterId.chars().anyMatch(Character::isWhitespace)) {
@@ -40,7 +41,7 @@ public record FormatOptions(String clusterId, InitialVoters voters, boolean igno
         this(clusterId, voters, false, ClusterFeatures.LATEST, List.of());
     }
 
-    /** The first records of the cluster. */
+    /** Returns the cluster's bootstrap records. */
     List<MetadataRecord> firstRecords() {
         List<MetadataRecord> records = new ArrayList<>(BootstrapRecords.checkpoint(features));
         records.addAll(credentials);

@@ -12,8 +12,8 @@ import dev.seedlog.record.CodecInstances;
 import dev.seedlog.server.shard.ApiRouting;
 
 /**
- * Formats the directories of a node before its first start. This is only necessary for static voters, and for the first
- * dynamic voters.
+ * Implements {@code seedlog format}, which prepares a node's directories before its first startup. Only static voters
+ * and the initial dynamic voters need explicit formatting.
  */
 public final class FormatProgram implements NodeProgram {
 

@@ -24,8 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Formats the directories of a node: writes the cluster id and the first metadata records, then stops. Scripts run this
- * before each start, so a directory that is in use is not even opened: that would drop its clean shutdown marker.
+ * Formats a node's directories by writing the cluster id and the bootstrap metadata records, then stops. Scripts often
+ * run the format command before every startup, so directories that are already in use are not opened: opening a
+ * directory would delete its clean shutdown marker.
  */
 final class FormatShard implements ShardProgram, NodeDirectories.Listener {
 
@@ -81,7 +82,10 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
         return config.has(ProcessRole.CONTROLLER) && MetadataBootstrap.isUnused(env.disk(), config.metadataLogDir());
     }
 
-    /** Checks that the node will found a cluster by itself only if it is meant to, and has no partitions of another. */
+    /**
+     * Checks that the node bootstraps a cluster on its own only if the operator intended that, and only if the node
+     * holds no partitions from an earlier cluster.
+     */
     private void checkFounding() {
         InitialVoters voters = options.voters();
         boolean isSole = MetadataBootstrap.isSoleVoter(config);
@@ -124,7 +128,10 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
         });
     }
 
-    /** An operator who formats a log directory gives up the one that was in its place. A node by itself does not. */
+    /**
+     * Marks each newly formatted log directory as a replacement. By running the format command, the operator confirms
+     * that the previous directory will not return. Automatic formatting at startup implies no such confirmation.
+     */
     private void confirmReplacements() {
         if (config.has(ProcessRole.BROKER)) {
             directories.unformatted().stream().filter(config.logDirs()::contains)
@@ -191,7 +198,7 @@ final class FormatShard implements ShardProgram, NodeDirectories.Listener {
 
     @Override
     public void endTurn() {
-        // Each step writes its own data.
+        // Nothing to do: formatting does not queue writes for the end of the event loop iteration.
     }
 
     @Override

@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Gives up the damaged records of one replica on a stopped broker. See {@link GiveUp}.
+ * Implements {@code seedlog give-up}, which discards the corrupt records of one replica on a stopped broker. See
+ * {@link GiveUp}.
  *
  * @param partitionName the topic and the partition, such as {@code orders-0}
  * @param execute false to show the plan only
- * @param out receives the lines for the operator, on the first shard
+ * @param out receives the output lines; called on the first shard
  */
 public record GiveUpProgram(NodeConfig config, String partitionName, boolean execute, Consumer<String> out)
         implements NodeProgram {

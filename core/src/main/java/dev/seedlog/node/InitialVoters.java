@@ -13,10 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first dynamic voters of a quorum, as the format command is given them (KIP-853).
+ * The initial voters of a dynamic quorum, as passed to the format command (KIP-853).
  *
- * @param isStandalone whether the node that is formatted is the only voter
- * @param controllers otherwise the voters, if any
+ * @param isStandalone whether the node being formatted is the only voter
+ * @param controllers the voters listed in {@code --initial-controllers}, if any
  */
 public record InitialVoters(boolean isStandalone, List<Member> controllers) {
 
@@ -27,10 +27,10 @@ public record InitialVoters(boolean isStandalone, List<Member> controllers) {
     public static final InitialVoters STANDALONE = new InitialVoters(true, List.of());
 
     /**
-     * An item of {@code --initial-controllers}.
+     * An entry in {@code --initial-controllers}.
      *
-     * @param key the node id, and the id that its metadata directory gets
-     * @param address the address of its first controller listener
+     * @param key the node id, and the id to assign to the node's metadata directory
+     * @param address the address of the node's first controller listener
      */
     public record Member(ReplicaKey key, HostPort address) {
     }
@@ -89,7 +89,7 @@ public record InitialVoters(boolean isStandalone, List<Member> controllers) {
                 .findFirst().orElse(null);
     }
 
-    /** The controllers as voters, with their addresses under the name of this listener. */
+    /** Converts the controllers to a voter set, using the given listener name for their addresses. */
     VoterSet voterSet(String listener) {
         return new VoterSet(controllers.stream()
                 .map(member -> Voter.of(member.key(), Endpoints.of(listener, member.address()))).toList());

@@ -24,15 +24,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Reports the log ends of Kafka's brokers to the controller, for partitions that wait for a comparison of their logs.
+ * Reports log end offsets to the controller on behalf of the Apache Kafka brokers in a mixed cluster.
  *
- * <p>Kafka never sends such a report. An election without it could truncate the only whole copy, and waiting for it
- * would never end. So each Seedlog broker asks Kafka once a second ({@link LogEndQuery}), and passes the result on.
+ * <p>When a partition needs unclean recovery, the controller compares the replicas' logs before electing a leader.
+ * Kafka brokers never report their log ends. Electing a leader without their reports could truncate the only intact
+ * replica, while waiting for the reports would block forever. Each Seedlog broker therefore queries the Kafka brokers
+ * once a second ({@link LogEndQuery}) and forwards the results.
  */
 final class KafkaLogEnds {
 
     private static final long INTERVAL_NANOS = Nanos.ofSeconds(1);
-    /** Each election makes room for the next partition. */
+    /** Partitions beyond this limit are queried later, once the earlier partitions have elected leaders. */
     private static final int MAX_PARTITIONS_IN_REQUEST = 1_000;
 
     private final boolean isFirstShard;
@@ -53,7 +55,10 @@ final class KafkaLogEnds {
         this.timer = env.timers().create("log ends of Kafka", this::askAll);
     }
 
-    /** Looks for waiting partitions soon, if the cluster has a Kafka broker. One shard does so for the node. */
+    /**
+     * Schedules a scan for partitions that need unclean recovery, if the cluster has an active Kafka broker. Only the
+     * node's first shard runs the scan.
+     */
     void schedule() {
         if (isFirstShard && !timer.armed() && kafkaBrokers().findAny().isPresent()) {
             timer.startIn(INTERVAL_NANOS);

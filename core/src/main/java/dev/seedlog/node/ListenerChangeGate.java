@@ -35,9 +35,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Checks changes of this broker's listeners and directories before the controller commits them, because only this
- * broker knows their names and can read its files. Clients send such changes to the broker itself. As in Kafka, a
- * change for all brokers must suit the broker that receives it.
+ * Validates dynamic changes to this broker's listener and log directory settings before forwarding them to the
+ * controller. Only this broker knows its listener names and directory paths and can read files such as its key stores,
+ * so clients send these changes directly to the broker. As in Kafka, a cluster-wide change must be valid for the broker
+ * that receives the request.
  */
 final class ListenerChangeGate implements ControllerGateway {
 
@@ -91,7 +92,7 @@ final class ListenerChangeGate implements ControllerGateway {
                 requireEffect(resource, change.name(), change.value());
                 after = after.plus(change.name(), change.value());
             } else if (operation != null && change.value() != null) {
-                // The controller rejects these operations for all other keys.
+                // APPEND and SUBTRACT apply only to list settings. The controller rejects them for other types.
                 ConfigKey list = ConfigDefinition.BROKER.find(change.name())
                         .filter(key -> key.type() == ConfigType.LIST).orElse(null);
                 after = list == null ? after : after.plus(list.name(),
@@ -115,7 +116,7 @@ final class ListenerChangeGate implements ControllerGateway {
 
     private void requireEffect(ConfigResource resource, String name, String value) {
         if (!resource.equals(thisBroker)) {
-            // Other brokers may have other listeners.
+            // Skip cluster-wide settings, which may refer to listeners that only other brokers have.
             return;
         }
         node.requireEffect(new ConfigEntry(name, value, "this request"));
@@ -136,7 +137,7 @@ final class ListenerChangeGate implements ControllerGateway {
         }
     }
 
-    /** A problem that the configuration already has does not prevent other changes. */
+    /** Rejects a change only if it introduces a new error, so that an existing error does not block other changes. */
     private static void requireNoNewProblem(Config now, Config next, Consumer<Config> check) {
         String problem = problemOf(next, check);
         if (problem != null && !problem.equals(problemOf(now, check))) {
@@ -158,7 +159,7 @@ final class ListenerChangeGate implements ControllerGateway {
         EffectiveBrokerConfigs effective = new EffectiveBrokerConfigs(node);
         Config now = effective.of(configs);
         if (!resource.equals(thisBroker)) {
-            // The controller rejects settings of SASL and TLS for all brokers.
+            // No need to check SASL and TLS settings here: the controller rejects them as cluster-wide defaults.
             requireNoNewProblem(now, effective.of(after, configs.of(thisBroker)), ConfigLimits::check);
             return;
         }

@@ -30,17 +30,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the log ends of another broker with requests that Kafka serves from any replica, for the debugging id.
+ * Determines the log end offset and last leader epoch of replicas on another broker. The requests use the debugging
+ * replica id, for which Apache Kafka responds even if the replica is not the leader.
  *
- * <p>ListOffsets returns the end offset, but not the leader epoch of the last record. The epoch of the highest
- * timestamp is only a lower bound, because producers choose the timestamps. A fetch beyond the end returns where a
- * given epoch ends (KIP-595). So a binary search finds the first epoch that reaches the end offset.
+ * <p>ListOffsets returns the log end offset, but not the leader epoch of the last record. The epoch of the record with
+ * the highest timestamp is only a lower bound, because producers choose the timestamps. However, a fetch beyond the log
+ * end returns the end offset of a given epoch (KIP-595). This class uses such fetches in a binary search for the first
+ * epoch that extends to the log end offset.
  */
 final class LogEndQuery {
     private static final long TIMEOUT_MS = 10_000;
-    /** The first version with {@link ListOffsetsHandler#MAX_TIMESTAMP}, of Kafka 3.0. */
+    /** The first ListOffsets version that supports {@link ListOffsetsHandler#MAX_TIMESTAMP} (Kafka 3.0). */
     private static final short LIST_VERSION = 7;
-    /** The first version with the diverging epoch. */
+    /** The first Fetch version whose response includes the diverging epoch. */
     private static final short FETCH_VERSION = 12;
 
     private final BrokerRequests brokers;
@@ -49,7 +51,7 @@ final class LogEndQuery {
     private final Map<Leaderless, ReplicaLogEnd> found = new LinkedHashMap<>();
     private Map<TopicPartition, Search> open = new TreeMap<>();
 
-    /** The knowledge of one log. The epoch of its last record is between the bounds, inclusive. */
+    /** The binary search state for one log. The last record's epoch lies between the two bounds, inclusive. */
     private record Search(Leaderless partition, int minEpoch, int maxEpoch, long endOffset, long highWatermark) {
         int middleEpoch() {
             return minEpoch + (maxEpoch - minEpoch) / 2;
@@ -68,9 +70,9 @@ final class LogEndQuery {
             return switch (ErrorCode.forCode(response.errorCode())) {
                 case NONE -> (response.divergingEpoch().endOffset() < endOffset ? between(middleEpoch() + 1, maxEpoch)
                         : between(minEpoch, middleEpoch())).withOffsets(endOffset, response.highWatermark());
-                // The log has no epoch that is so high.
+                // The requested epoch is higher than any epoch in the log.
                 case OFFSET_OUT_OF_RANGE -> between(minEpoch, middleEpoch());
-                // An incomplete replica of Seedlog serves no fetch, so the lower bound has to do.
+                // A Seedlog replica that has lost records rejects fetches, so settle for the lower bound.
                 case NOT_LEADER_OR_FOLLOWER -> between(minEpoch, minEpoch);
                 default -> null;
             };
@@ -83,7 +85,7 @@ final class LogEndQuery {
         this.done = done;
     }
 
-    /** Starts a query for each question. */
+    /** Returns a {@link PeerLogs} that starts a new query for each call. */
     static PeerLogs through(BrokerRequests brokers) {
         return (brokerId, partitions, done) -> new LogEndQuery(brokers, brokerId, done).start(partitions);
     }
@@ -97,7 +99,7 @@ final class LogEndQuery {
                         this::narrow));
     }
 
-    /** The leader epoch in each request ensures that the replica has stopped fetching. */
+    /** Sends ListOffsets. Including the current leader epoch ensures that the replica has stopped fetching. */
     private void list(long timestamp, BiFunction<Search, ListOffsetsPartitionResponse, Search> step, Runnable next) {
         List<ListOffsetsTopic> topics = byTopic(
                 search -> ListOffsetsPartition.builder().partitionIndex(search.partition.name().partition())

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the memory budgets of a node from its {@link HeapShare}s. Each shard has an equal part, so that charging
- * needs no lock. The controller listeners have a part of their own, which the broker's clients cannot take.
+ * Creates the memory budgets that limit the heap used for connections and requests, sized by {@link HeapShare}. Each
+ * shard gets its own budget of equal size, so memory accounting needs no locks. The controller listeners have a
+ * separate budget, which the broker's clients cannot exhaust.
  */
 final class MemoryBudgets {
 
@@ -26,7 +27,7 @@ final class MemoryBudgets {
     static MemoryBudget ofBrokerShard(ShardEnv env, NodeConfig node) {
         int shards = env.shards().count();
         long limitBytes = HeapShare.maxClientBytes(env.shards().memoryBytes()) / shards;
-        // The shards divide queued.max.request.bytes.
+        // queued.max.request.bytes is divided evenly among the shards.
         long configuredBytes = node.config().getLong(BrokerConfigKeys.QUEUED_MAX_REQUEST_BYTES);
         int frameBytes = node.config().getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES);
         if (configuredBytes > 0) {

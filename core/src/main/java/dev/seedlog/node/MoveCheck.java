@@ -6,17 +6,17 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.record.RecordReader;
 
 /**
- * Finds what stops or changes the move of a node between Apache Kafka and Seedlog. It changes and locks no file, so the
- * node may be running.
+ * Checks a migration between Apache Kafka and Seedlog in advance, looking for blockers and behavior changes. The check
+ * neither modifies nor locks any files, so it can be used while the node is running.
  */
 public sealed interface MoveCheck permits MoveToSeedlog, MoveToKafka {
 
-    /** The check before Seedlog replaces Kafka, with a heap of this size. */
+    /** Creates a check for migrating from Kafka to a Seedlog node with the given heap size. */
     static MoveCheck toSeedlog(MoveFindings findings, long heapBytes) {
         return new MoveToSeedlog(findings, heapBytes);
     }
 
-    /** The check before Kafka replaces Seedlog. */
+    /** Creates a check for migrating from Seedlog to Kafka. */
     static MoveCheck toKafka(MoveFindings findings) {
         return new MoveToKafka(findings);
     }
@@ -24,6 +24,6 @@ public sealed interface MoveCheck permits MoveToSeedlog, MoveToKafka {
     /** Checks the files of a node, and returns its copy of the metadata. */
     MetadataImage checkNode(ShardEnv env, RecordReader reader, NodeConfig node);
 
-    /** Checks the features, topics and settings of a cluster. The image needs nothing else. */
+    /** Checks a cluster's features, topics and settings. The image only needs to contain these parts. */
     void checkCluster(MetadataImage image);
 }

@@ -9,22 +9,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The results of a {@link MoveCheck}. Each is a text with its remedy, and is listed once. */
+/**
+ * Collects the results of a migration check ({@link MoveCheck}). Each finding is a message that describes a problem and
+ * how to fix it. Duplicate messages are dropped.
+ */
 public final class MoveFindings {
 
-    /** The weight of a finding. */
+    /** The severity of a finding. */
     public enum Kind {
-        /** The other software would not start, or would not be safe. */
+        /** The node would fail to start, or would be unsafe, after the migration. */
         OBSTACLE,
         /** The node would behave differently. */
         CHANGE,
-        /** The check could not see this. */
+        /** The check could not verify this item. */
         NOT_CHECKED
     }
 
     private final Map<String, Kind> kinds = new LinkedHashMap<>();
 
-    /** No findings. */
+    /** Creates an empty set of findings. */
     public MoveFindings() {
     }
 
@@ -38,7 +41,7 @@ public final class MoveFindings {
         return kinds.keySet().stream().filter(text -> kinds.get(text) == kind).toList();
     }
 
-    /** Runs a step of a node's start, and adds its errors as findings. Returns whether it had none. */
+    /** Runs one of the node's startup checks and records any errors as findings. Returns true if the check passed. */
     public boolean attempt(Kind kind, Runnable step) {
         try {
             step.run();

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds what closes the way back to Kafka. Kafka ignores the markers of unfinished repairs, so it would serve a log
- * with a hole, or vote with an emptied metadata log.
+ * Checks for anything that prevents migrating a node back to Apache Kafka. For example, Kafka ignores the marker files
+ * of unfinished repairs, so it would serve a log with missing records, or vote with an emptied metadata log.
  */
 final class MoveToKafka implements MoveCheck {
 

@@ -28,7 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Runs the checks of a node's start, but continues after each that fails. It adds ignored settings and budgets. */
+/**
+ * Checks whether an Apache Kafka node can be migrated to Seedlog. Runs Seedlog's startup checks, collecting all
+ * failures instead of stopping at the first. Also reports settings that Seedlog would ignore and resource limits that
+ * the node would exceed.
+ */
 record MoveToSeedlog(MoveFindings findings, long heapBytes) implements MoveCheck {
 
     @Override
@@ -67,7 +71,8 @@ record MoveToSeedlog(MoveFindings findings, long heapBytes) implements MoveCheck
                     + " Migrate it to KRaft with Kafka 3.9 first");
         }
         StartObstacles obstacles = new StartObstacles();
-        // A client may not see Kafka's traces, so each tiered topic at level 0 counts.
+        // A client may be unable to see whether Kafka tiered a topic, so report every tiered topic while the Seedlog
+        // feature level is 0.
         obstacles.search(image, true);
         obstacles.found().forEach(text -> findings.add(Kind.OBSTACLE, text));
         checkSettings(image);
@@ -111,7 +116,7 @@ record MoveToSeedlog(MoveFindings findings, long heapBytes) implements MoveCheck
         excesses.forEach(text -> findings.add(Kind.CHANGE, text));
     }
 
-    /** The producer ids in the latest snapshots of all logs. A running node may know more. */
+    /** Counts the producer ids in each log's latest producer snapshot. A running node may have more in memory. */
     private static long countProducers(Disk disk, String logDirectory) {
         return StrayFiles.list(disk, logDirectory).stream()
                 .filter(entry -> entry.directory() && LogFileNames.partitionOf(entry.name()) != null)

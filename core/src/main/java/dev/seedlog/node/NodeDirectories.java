@@ -34,7 +34,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log directories of a node: their cluster id, and how they are opened. */
+/**
+ * Opens a node's log directories, after checking that they all belong to this node and to the same cluster.
+ *
+ * <p>The checks run before any file is modified. Starting with the wrong metadata would make the broker quarantine
+ * every partition that the metadata does not list.
+ */
 final class NodeDirectories implements LogDirectory.Listener {
 
     /** The callbacks for the node. */
@@ -58,7 +63,9 @@ final class NodeDirectories implements LogDirectory.Listener {
     private final Set<String> paths = new LinkedHashSet<>();
     private final List<LogDirectory> all = new ArrayList<>();
     private final Map<String, MetaProperties> found = new LinkedHashMap<>();
+    /** The cluster id, or null until it has been read, generated or received from a controller. */
     private @Nullable String clusterId;
+    /** The number of directories that are still being opened. */
     private int opening;
 
     NodeDirectories(ShardEnv env, NodeConfig config, @Nullable Listener listener) {
@@ -72,20 +79,21 @@ final class NodeDirectories implements LogDirectory.Listener {
         paths.add(config.metadataLogDir());
     }
 
-    /** Directories that are never opened, so that nothing has to listen. */
+    /** Creates an instance that only inspects the directories. It has no listener and must not be opened. */
     static NodeDirectories toIdentify(ShardEnv env, NodeConfig config) {
         return new NodeDirectories(env, config, null);
     }
 
     /**
-     * Reads the cluster ids of all directories, before any of them is changed. They must equal the configured one.
+     * Reads the cluster id from every directory without modifying anything. If a cluster id is configured, the stored
+     * ids must match it.
      *
-     * @return true if a directory has the cluster id; otherwise {@link #found} or {@link #join} must follow, unless it
-     *     is configured
-     * @throws IllegalStateException if a directory belongs to another node or to ZooKeeper, two belong to different
-     *     clusters, or the metadata log is not in the configured directory
-     * @throws CorruptFileException if the file with the id is corrupt
-     * @throws DiskException if no directory has a cluster id and one cannot be read, since that may have one
+     * @return true if any directory has a cluster id. If false and no id is configured, the caller must next call
+     *     {@link #found} or {@link #join}
+     * @throws IllegalStateException if a directory belongs to another node or to a ZooKeeper-mode broker, two
+     *     directories belong to different clusters, or the metadata log is not in the configured directory
+     * @throws CorruptFileException if {@code meta.properties} is corrupt
+     * @throws DiskException if no cluster id was found and an unreadable directory might contain the id
      */
     boolean identify() {
         config.logDirs().forEach(this::requireNoOtherMetadata);
@@ -98,7 +106,7 @@ final class NodeDirectories implements LogDirectory.Listener {
                     found.put(path, identity);
                 }
             } catch (DiskException e) {
-                // It will go offline when it is opened; the node can use the others.
+                // This directory will go offline when it is opened. The node can still use the other directories.
                 env.probes().report(LOG, new NodeEvent.DirectoryUnreadable(path, e.getMessage()));
                 unreadable = e;
             }
@@ -117,8 +125,8 @@ final class NodeDirectories implements LogDirectory.Listener {
     }
 
     /**
-     * A KRaft cluster does not know the topics of ZooKeeper, and would set their partitions aside. A broker that Kafka
-     * has migrated has a metadata log.
+     * Rejects a directory from a ZooKeeper-mode broker. A KRaft cluster would not know that broker's topics, and would
+     * quarantine their partitions. A broker that Kafka has already migrated to KRaft is recognized by its metadata log.
      */
     private void requireNotOfZooKeeper(String path) {
         if (!env.disk().exists(config.metadataLogDir() + "/" + METADATA_LOG)
@@ -129,7 +137,10 @@ final class NodeDirectories implements LogDirectory.Listener {
         }
     }
 
-    /** With empty metadata, a node could found its cluster again, and would set all partitions aside. */
+    /**
+     * Rejects a metadata log outside the configured metadata directory. The node would otherwise start with empty
+     * metadata, and could bootstrap the cluster again and quarantine all partitions.
+     */
     private void requireNoOtherMetadata(String path) {
         String configured = config.metadataLogDir();
         if (!path.equals(configured) && env.disk().exists(path + "/" + METADATA_LOG)) {
@@ -138,12 +149,12 @@ final class NodeDirectories implements LogDirectory.Listener {
         }
     }
 
-    /** The directories that exist and had no identity when they were identified. */
+    /** Returns the existing directories in which {@link #identify} found no {@code meta.properties}. */
     List<String> unformatted() {
         return paths.stream().filter(path -> !found.containsKey(path) && env.disk().exists(path)).toList();
     }
 
-    /** Creates a cluster id, because this node founds a cluster. */
+    /** Generates a cluster id. Called when this node bootstraps a new cluster. */
     void found() {
         clusterId = DirectoryIds.random(random).toString();
     }
@@ -154,7 +165,7 @@ final class NodeDirectories implements LogDirectory.Listener {
     }
 
     /**
-     * Opens the directories. The listener is called in a later turn.
+     * Opens all directories, and notifies the listener asynchronously.
      *
      * @throws IllegalStateException if a directory is in use by another process
      */
@@ -163,9 +174,9 @@ final class NodeDirectories implements LogDirectory.Listener {
     }
 
     /**
-     * Opens some of the directories, which formats those that are new.
+     * Opens the given directories, formatting any that are new.
      *
-     * @param metadataDirectoryId the id for a new metadata directory; null for a random one
+     * @param metadataDirectoryId the id for a new metadata directory; null to generate a random id
      */
     void open(List<String> chosen, @Nullable Uuid metadataDirectoryId) {
         opening = chosen.size();
@@ -179,7 +190,7 @@ final class NodeDirectories implements LogDirectory.Listener {
                 directory.open(owner(isGiven ? metadataDirectoryId : DirectoryIds.random(random)),
                         () -> StoredMetadata.isOfKafka(env.disk(), directory.path()));
             } catch (LogDirectoryOffline e) {
-                // The listener was notified; the node can use the others.
+                // The listener has already been notified. The node can still use the other directories.
                 opened();
             }
         }
@@ -206,7 +217,7 @@ final class NodeDirectories implements LogDirectory.Listener {
         return requireNonNull(clusterId());
     }
 
-    /** Whether {@link #open()} was called. Before it, no directory can be asked for. */
+    /** Returns whether {@link #open()} has been called. Directories cannot be looked up until then. */
     boolean areKnown() {
         return !all.isEmpty();
     }
@@ -217,15 +228,15 @@ final class NodeDirectories implements LogDirectory.Listener {
     }
 
     /**
-     * The ids of the directories for partitions that are offline. A directory that failed before its id was read is
-     * left out: the broker has registered without it.
+     * Returns the ids of the offline data directories. A directory that failed before its id was read is omitted,
+     * because it is not part of the broker's registration.
      */
     List<Uuid> offline() {
         return data().stream().filter(each -> !each.health().isOnline()).map(LogDirectory::directoryId)
                 .filter(Objects::nonNull).toList();
     }
 
-    /** The directories of partitions in the order of {@code log.dirs}; empty without the broker role. */
+    /** The data directories, in {@code log.dirs} order. Empty on a controller-only node. */
     List<LogDirectory> data() {
         List<LogDirectory> data = new ArrayList<>();
         if (config.has(ProcessRole.BROKER)) {
@@ -235,7 +246,7 @@ final class NodeDirectories implements LogDirectory.Listener {
     }
 
     /**
-     * Checks that this node may found a cluster, which would set all existing partitions aside.
+     * Checks that it is safe to bootstrap a new cluster, which would quarantine all existing partitions.
      *
      * @throws IllegalStateException if partitions have survived the loss of the metadata log
      */
@@ -264,7 +275,7 @@ final class NodeDirectories implements LogDirectory.Listener {
                     && (LogFileNames.partitionOf(entry.name()) != null
                             || LogFileNames.copiedPartitionOf(entry.name()) != null));
         } catch (DiskException e) {
-            // The directory will go offline when it is opened, so none of its partitions is set aside.
+            // The directory will go offline when it is opened, so none of its partitions will be quarantined.
             return false;
         }
     }
@@ -290,7 +301,7 @@ final class NodeDirectories implements LogDirectory.Listener {
         }
     }
 
-    /** The directories that are still being opened. */
+    /** Describes which directories are still being opened, for startup diagnostics. */
     String waitingFor() {
         List<String> waiting = new ArrayList<>();
         for (LogDirectory directory : all) {

@@ -15,7 +15,10 @@ import dev.seedlog.metadata.UnsupportedFeatureException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends a node that cannot continue. First, its other shards may write what a failure must not lose. */
+/**
+ * Terminates a node after a fatal error. Configuration errors terminate the node immediately. After other errors, the
+ * worker shards get up to one second to send their pending responses.
+ */
 final class NodeFailure {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeFailure.class);
@@ -31,7 +34,11 @@ final class NodeFailure {
     private String reason;
     private boolean failed;
 
-    /** No failure yet; {@code onFailure} runs before the node ends. */
+    /**
+     * No failure yet; {@code onFailure} runs before the node ends.
+     *
+     * @param onFailure runs when {@link #fail} is first called, before the node terminates
+     */
     NodeFailure(NodeControl control, WorkerShards workers, Timers timers, Runnable onFailure) {
         this.control = control;
         this.workers = workers;
@@ -43,7 +50,7 @@ final class NodeFailure {
         return failed;
     }
 
-    /** Runs a step of the start or shutdown. Its expected errors end the node with a message. */
+    /** Runs a startup or shutdown step. Expected exceptions terminate the node with an error message. */
     void guard(Runnable step) {
         try {
             step.run();

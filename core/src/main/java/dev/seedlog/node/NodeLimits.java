@@ -15,23 +15,26 @@ import dev.seedlog.record.CodecMemory;
 import dev.seedlog.record.Codecs;
 
 /**
- * The limits for what a node keeps. Each has a setting, whose default follows the memory and the file descriptors of
- * the process.
+ * Computes a node's resource limits, such as the maximum replica count, metadata size and connection count. Limits that
+ * are not configured explicitly are derived from the memory and file descriptors available to the process.
  *
  * @param node the configuration
  * @param memoryBytes the memory of the process
  * @param descriptors the number of files and sockets that the process may have open
  */
 record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
-    /** Requests, deferred requests and the cleaner each have a block. */
+    /** Codec memory is split three ways: among requests, deferred requests and the log cleaner. */
     private static final int CODEC_BLOCKS = 3;
-    /** The heap that a replica with one segment takes on its broker. */
+    /** The heap used by a replica with one segment. */
     static final int REPLICA_BYTES = 8 * 1024;
-    /** The active segments of so many replicas stay open, so that their writes cause no flushes. */
+    /** At this ratio, every replica's active segment can stay open, so writes do not cause extra flushes. */
     private static final double REPLICAS_PER_DESCRIPTOR = 0.625;
-    /** Connections get at least this part of the descriptors that are not reserved. */
+    /** Connections get at least one fifth of the unreserved file descriptors. */
     private static final int MIN_CONNECTIONS_PART = 5;
-    /** The descriptors for the JVM, selectors, listeners, checkpoints, and connections to other nodes. */
+    /**
+     * One sixteenth of the file descriptors is reserved for the JVM, selectors, listeners, checkpoints and connections
+     * to other nodes.
+     */
     private static final int RESERVED_DESCRIPTORS_PART = 16;
     private static final int MIN_RESERVED_DESCRIPTORS = 64;
     private static final int CONTROLLER_CONNECTIONS_PART = 8;
@@ -46,7 +49,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
         return bytes(BrokerConfigKeys.SEEDLOG_METADATA_MAX_BYTES, HeapShare.METADATA);
     }
 
-    /** The value of a setting, or a share of the memory if it is not set. */
+    /** Returns the configured value, or the given fraction of the heap if the setting is absent. */
     long bytes(ConfigKey key, HeapShare byDefault) {
         return get(key, byDefault.of(memoryBytes));
     }
@@ -55,7 +58,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
         return bytes(BrokerConfigKeys.SEEDLOG_PRODUCER_STATE_MAX_BYTES, HeapShare.PRODUCERS);
     }
 
-    /** The memory for the usage of client quotas on a shard. */
+    /** The memory available to each shard for tracking client quota usage. */
     long quotaBytes(int shards) {
         return HeapShare.QUOTAS.of(memoryBytes) / shards;
     }
@@ -66,7 +69,10 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
         return new Codecs(instances, new CodecMemory((int) ownBytes, env.shards()));
     }
 
-    /** The limit that a controller applies to brokers that announce none. Its own size says nothing about theirs. */
+    /**
+     * The replica limit that a controller applies to brokers that do not announce a limit. It is not derived from the
+     * controller's own resources, which say nothing about the size of the brokers.
+     */
     long replicasOfUnknownBrokers() {
         return get(BrokerConfigKeys.SEEDLOG_BROKER_MAX_REPLICAS, Integer.MAX_VALUE);
     }
@@ -78,7 +84,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
                         (long) (descriptors * REPLICAS_PER_DESCRIPTOR)));
     }
 
-    /** The limits of each shard in each log directory. */
+    /** The limits that apply to one shard's logs in one log directory. */
     DirectoryLimits ofDirectory(int shards) {
         int parts = shards * node.logDirs().size();
         FileLimits files = new FileLimits((int) (logDescriptors() / parts), Math.max(1, openLogFiles() / parts));
@@ -92,7 +98,8 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
     }
 
     private long logDescriptors() {
-        // Files in use may double seedlog.log.open.files, but must leave descriptors for connections.
+        // Files in active use may raise the count to twice seedlog.log.open.files, as long as enough descriptors remain
+        // for connections.
         return Math.min(2L * openLogFiles(), unreserved() - unreserved() / MIN_CONNECTIONS_PART);
     }
 
@@ -105,7 +112,7 @@ record NodeLimits(NodeConfig node, long memoryBytes, long descriptors) {
         return (int) (node.has(ProcessRole.BROKER) ? ofController : connections());
     }
 
-    /** The descriptors that are left beside the logs. */
+    /** The file descriptors that remain for connections after subtracting the allowance for log files. */
     private long connections() {
         return unreserved() - (node.has(ProcessRole.BROKER) ? logDescriptors() : 0);
     }

@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The listeners of a node with their bound and advertised addresses. */
+/** Opens a node's listeners, and tracks their bound and advertised addresses. */
 final class NodeListeners {
 
     private static final String ANY_ADDRESS = "0.0.0.0";
@@ -37,7 +37,7 @@ final class NodeListeners {
     /**
      * The limits for client connections.
      *
-     * @param config the current configuration, which may differ from that of the start
+     * @param config the current configuration, including dynamic changes since startup
      */
     static ConnectionLimits limits(NodeConfig node, Config config) {
         int largest = config.getInt(BrokerConfigKeys.SOCKET_REQUEST_MAX_BYTES);
@@ -56,10 +56,11 @@ final class NodeListeners {
     }
 
     /**
-     * The addresses of a controller that does not run.
+     * Derives a stopped controller's addresses from its configuration.
      *
-     * @param isOnlyVoter whether they are written to the log, so that the ports must be fixed
-     * @throws ConfigException if they are not
+     * @param isOnlyVoter whether this node is the only voter, whose addresses are written to the metadata log and so
+     *     need fixed ports
+     * @throws ConfigException if a fixed port is required but the port is 0
      */
     static Endpoints voterEndpoints(NodeConfig config, Network network, boolean isOnlyVoter) {
         List<Endpoints.Endpoint> endpoints = new ArrayList<>();
@@ -77,7 +78,7 @@ final class NodeListeners {
     }
 
     /**
-     * Opens either the controller listeners or the others.
+     * Opens either the controller listeners or the broker listeners.
      *
      * @throws dev.seedlog.env.NetworkException if an address cannot be bound
      */
@@ -106,7 +107,7 @@ final class NodeListeners {
         return ofClients;
     }
 
-    /** The first address for clients; without the broker role, the first controller listener. */
+    /** The advertised address of the first broker listener or, on a controller-only node, controller listener. */
     HostPort bootstrap() {
         boolean controller = !config.has(ProcessRole.BROKER);
         for (ListenerConfig listener : config.listeners()) {

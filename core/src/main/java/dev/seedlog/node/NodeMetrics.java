@@ -11,7 +11,7 @@ import dev.seedlog.replica.LogDirectories;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The state of a node and of its log directories. */
+/** Reports metrics for a node's lifecycle state and log directories. */
 final class NodeMetrics {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
@@ -33,12 +33,12 @@ final class NodeMetrics {
         }
     }
 
-    /** Reports the flushes of a shard's logs in one directory. Those of several directories and shards are added. */
+    /** Reports one shard's log flushes in one directory. The report aggregates all directories and shards. */
     static void reportFlushes(MetricTimer flushes, MetricReport report) {
         report.add(MetricName.of(LOG_DOMAIN, "LogFlushStats", "LogFlushRateAndTimeMs"), flushes);
     }
 
-    /** Reports which directories of a broker get no new replicas. */
+    /** Reports which log directories are cordoned, meaning that they receive no new replicas. */
     static void reportCordons(LogDirectories directories, MetricReport report) {
         directories.all().forEach(directory -> report.gauge(ofDirectory("LogDirectoryCordoned", directory),
                 directories.isCordoned(directory) ? 1 : 0));
@@ -73,7 +73,7 @@ final class NodeMetrics {
         return MetricName.of(LOG_DOMAIN, LOG_MANAGER, name, DIRECTORY, directory.absolutePath());
     }
 
-    /** Kafka's numbers: starting, in recovery, running, shutting down. */
+    /** Maps a lifecycle state to the numeric value of Kafka's {@code BrokerState} metric. */
     private static int stateOf(BootState state) {
         return switch (state) {
             case NEW -> 0;

@@ -8,7 +8,7 @@ import dev.seedlog.server.admission.ConnectionRates;
 import dev.seedlog.server.shard.ShardMailbox;
 
 /**
- * The objects that the roles of a node share on its first shard.
+ * The components that the broker and controller roles share on a node's first shard.
  *
  * @param config the configuration of the node
  * @param env the shard's environment

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata quorum as a node takes part in it, and the node's channels to the active controller. Both exist once the
- * log directories are open.
+ * Starts and stops a node's {@link MetadataQuorum} and its request channels to the active controller. Both are created
+ * only after the log directories are open.
  */
 final class NodeQuorum {
 
@@ -47,7 +47,7 @@ final class NodeQuorum {
     private @Nullable ControllerChannels channels;
     private @Nullable QuorumAutoJoin autoJoin;
 
-    /** Prepares nothing yet. */
+    /** Creates an inactive instance. The quorum is not created until {@code start} is called. */
     NodeQuorum(NodeParts node, QuorumObserver observer, MetadataListener onMetadata, Consumer<String> onFatal) {
         this.node = node;
         this.env = node.env();
@@ -59,9 +59,9 @@ final class NodeQuorum {
     }
 
     /**
-     * Checks that the metadata on disk and the first credentials can be read, before anything is changed.
+     * Checks, before any file is modified, that the stored metadata and the initial SCRAM credentials are readable.
      *
-     * @throws IllegalStateException if this node would found its cluster again, without the existing partitions
+     * @throws IllegalStateException if this node would bootstrap its cluster again without the existing partitions
      */
     void check() {
         if (MetadataBootstrap.isSoleVoter(config)) {
@@ -71,13 +71,13 @@ final class NodeQuorum {
         credentials = InitialMetadata.credentials(config, env.random());
     }
 
-    /** Starts to follow the metadata, as a node without the controller role. */
+    /** Starts replicating the metadata log on a broker-only node. */
     void start() {
         create(QuorumSettings.of(config, node.directories().requireClusterId(), Endpoints.NONE));
         requireQuorum().start(hasPartitions());
     }
 
-    /** Starts with the controller role, which serves requests from then on. */
+    /** Starts the quorum on a controller node, and then lets the controller role serve requests. */
     void start(ControllerRole role) {
         QuorumSettings settings = QuorumSettings.of(config, node.directories().requireClusterId(), role.endpoints());
         LogDirectory directory = node.directories().metadata();
@@ -96,7 +96,10 @@ final class NodeQuorum {
                 }, onFatal);
     }
 
-    /** The directories are only searched if the node formats them itself; otherwise an operator has decided. */
+    /**
+     * Returns whether existing partitions should prevent bootstrapping a new cluster. This is only checked if the node
+     * formats itself from a configured cluster id. Otherwise the operator made the decision by formatting the node.
+     */
     private boolean hasPartitions() {
         return config.clusterId().isPresent() && node.directories().hasPartitions();
     }
@@ -111,15 +114,19 @@ final class NodeQuorum {
     }
 
     /**
-     * The linger time of the controller. Kafka's default delays commands to collect more of them. Here each flush
-     * covers all commands that arrived during the previous one, so no delay is needed.
+     * Returns the controller's linger time, which is 0 unless configured. By default, Kafka delays commands to build
+     * larger batches. Seedlog needs no delay, because each flush covers all commands that arrived during the previous
+     * flush.
      */
     private long lingerNanos() {
         return config.config().isSet(BrokerConfigKeys.CONTROLLER_QUORUM_APPEND_LINGER_MS)
                 ? Nanos.ofMillis(config.config().getInt(BrokerConfigKeys.CONTROLLER_QUORUM_APPEND_LINGER_MS)) : 0;
     }
 
-    /** The environment for connections to controllers. There is one, because it can request tokens again and again. */
+    /**
+     * Returns the environment for connections to controllers. A single instance is shared, because each instance may
+     * keep requesting new authentication tokens.
+     */
     ShardEnv toControllers() {
         if (toControllers == null) {
             toControllers = rejectedLogins.observe(PeerNetwork.toControllers(env, config));
@@ -127,7 +134,7 @@ final class NodeQuorum {
         return toControllers;
     }
 
-    /** The rejected logins of the first shard, to which its broker adds those at other brokers. */
+    /** The first shard's outgoing authentication failures. The broker role adds inter-broker failures here too. */
     RejectedLogins rejectedLogins() {
         return rejectedLogins;
     }
@@ -137,7 +144,7 @@ final class NodeQuorum {
         return quorum;
     }
 
-    /** Reports the quorum and, on a controller, the cluster. */
+    /** Reports quorum metrics and, on a controller, cluster metrics. */
     void report(MetricReport report) {
         if (metrics != null) {
             metrics.report(report);

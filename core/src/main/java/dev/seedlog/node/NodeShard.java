@@ -34,8 +34,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first shard of a node. It owns the log directories and the metadata, and has a {@link ControllerRole}, a {@link
- * BrokerRole} or both. It starts them step by step ({@link BootState}) and stops them in the opposite order.
+ * Coordinates a node's startup and shutdown from the first shard. A shard is a single-threaded event loop. The first
+ * shard manages the state that exists once per node, such as the log directories and the metadata quorum, and runs a
+ * {@link ControllerRole}, a {@link BrokerRole} or both.
+ *
+ * <p>Startup has to wait for the disk, the other shards and the controller without blocking the event loop, so it is a
+ * state machine ({@link BootState}) driven by callbacks. A broker determines its cluster id, opens its log directories,
+ * loads the metadata, recovers its logs and registers. It serves clients once the metadata shows it as unfenced.
+ *
+ * <p>Shutdown runs in reverse: the node transfers partition leadership, stops the workers and the quorum, and closes
+ * the log directories. {@link StopLimits} bounds the time spent waiting for other nodes.
+ *
+ * <p>Invariants:
+ * <ul>
+ * <li>The state only moves forward.
+ * <li>The log directories are validated before they are modified.
+ * <li>The log directories are closed cleanly only after the workers have closed their logs and the quorum has stopped.
+ * <li>In each event loop iteration, appended records are written before responses are sent.
+ * </ul>
  */
 final class NodeShard implements ShardProgram, NodeDirectories.Listener {
 
@@ -57,12 +73,17 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
     private final NodeFailure failure;
     private final StopLimits stopLimits;
     private final Timer handOverLimit;
+    /** The lifecycle state. Changed only by {@link #become}, which validates the transition. */
     private BootState state = BootState.NEW;
-    /** The end of the directories; null while they are in use. */
+    /** Tracks the closing of the log directories during shutdown. Null until then. */
     private @Nullable Closing closing;
+    /** Whether controlled shutdown has completed, timed out or been skipped. Ensures that teardown runs once. */
     private boolean handedOver;
+    /** Requests the cluster id from the controllers. Null if no lookup was needed. */
     private @Nullable ClusterIdLookup joining;
+    /** Empty until the log directories are open, and always empty on a broker-only node. */
     private Optional<ControllerRole> controller = Optional.empty();
+    /** Empty until the metadata is loaded, and always empty on a controller-only node. */
     private Optional<BrokerRole> broker = Optional.empty();
 
     NodeShard(NodeConfig config, CodecInstances instances, QuorumObserver observer, ShardEnv env,
@@ -189,7 +210,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         }
         if (state == BootState.UNFENCING && image.cluster().isActive(config.nodeId())) {
             become(BootState.SERVING);
-            // Testcontainers waits for these words of Kafka's broker.
+            // Testcontainers detects readiness by waiting for this phrase from Kafka's broker log.
             LOG.info("Serves clients at {} (Transitioning from RECOVERY to RUNNING)", listeners.advertised());
             role.serve();
             control.ready(listeners.bootstrap());
@@ -253,7 +274,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         if (!config.has(ProcessRole.BROKER)) {
             return controller.map(ControllerRole::isReady).orElse(false);
         }
-        // A broker serves its clients during an election, so it needs no leader of the quorum.
+        // A broker keeps serving clients during a controller election, so readiness does not require a quorum leader.
         return broker.map(BrokerRole::isReady).orElse(false) && controller.map(ControllerRole::isCaughtUp).orElse(true);
     }
 
@@ -316,7 +337,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         startup.onState(next);
     }
 
-    /** The reason why the current state is not complete. */
+    /** Describes what the current startup step is waiting for. */
     private String waitingFor() {
         return switch (state) {
             case JOINING -> requireNonNull(joining).waitingFor();
@@ -326,7 +347,7 @@ final class NodeShard implements ShardProgram, NodeDirectories.Listener {
         };
     }
 
-    /** Reacts to the decisions of the controller about this broker. */
+    /** Handles this broker's unfencing, controlled shutdown and registration failure events. */
     private final class Lifecycle implements BrokerLifecycle.Listener {
         @Override
         public void onUnfenced() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The TLS settings of a node's listeners and connections. They follow the dynamic configuration (KIP-226). */
+/** Configures TLS for a node's listeners and connections, and applies dynamic configuration changes (KIP-226). */
 final class NodeTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
@@ -35,7 +35,7 @@ final class NodeTls {
     /**
      * Loads the keys and certificates of controller listeners, which are used before the metadata is loaded.
      *
-     * @throws NetworkException if some cannot be loaded
+     * @throws NetworkException if a key or certificate cannot be loaded
      */
     void start() {
         for (String listener : node.tlsListeners()) {
@@ -52,7 +52,7 @@ final class NodeTls {
     }
 
     /**
-     * Loads the static configuration of the broker listeners for which the loaded metadata has no working one.
+     * Loads the static TLS configuration for each broker listener that has no working dynamic configuration.
      *
      * @throws ConfigException if a listener has no certificate
      * @throws NetworkException if keys or certificates cannot be loaded
@@ -65,7 +65,7 @@ final class NodeTls {
         }
     }
 
-    /** Applies changes of the dynamic configuration. Invalid ones have no effect. */
+    /** Applies dynamic configuration changes. Invalid changes are logged and ignored. */
     void onMetadata(ConfigsImage configuration) {
         if (configuration == newest || node.tlsListeners().isEmpty()) {
             return;

@@ -19,9 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects new SASL settings and cordoned paths for a broker that has not received them itself, because only its {@link
- * ListenerChangeGate} can check them. Deletions pass, so that an administrator can restore the static settings of a
- * broker that accepts no login.
+ * Rejects changes to a broker's SASL settings, and additions to its cordoned log directories, if the request was sent
+ * to a different node. Only the target broker can validate these changes ({@link ListenerChangeGate}). Deleting a
+ * setting is allowed, so that an administrator can restore the static configuration of a broker to which nobody can
+ * authenticate.
  */
 final class OtherBrokerChangeGate implements ControllerGateway {
 
@@ -85,7 +86,10 @@ final class OtherBrokerChangeGate implements ControllerGateway {
         return Stream.empty();
     }
 
-    /** The controller rejects these settings for all brokers, whose resource has no name. */
+    /**
+     * Returns whether the resource names a different broker. The cluster-wide default, whose name is empty, is excluded
+     * because the controller itself rejects these settings at that level.
+     */
     private boolean isOtherBroker(ConfigResource resource) {
         return resource.type() == ConfigResource.BROKER && !resource.name().isEmpty() && !resource.equals(receiver);
     }

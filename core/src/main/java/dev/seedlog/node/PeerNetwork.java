@@ -5,7 +5,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.TlsNetwork;
 import dev.seedlog.wire.sasl.SaslNetwork;
 
-/** Connects a node to controllers, with TLS and a login if their listener requires them. */
+/** Adds TLS and SASL authentication to a node's controller connections, if the controller listener requires them. */
 final class PeerNetwork {
 
     private PeerNetwork() {
@@ -15,7 +15,7 @@ final class PeerNetwork {
     static ShardEnv toControllers(ShardEnv env, NodeConfig config) {
         ShardEnv transport = config.controllerProtocol().hasTls()
                 ? TlsNetwork.of(env, config.controllerListenerNames().get(0)) : env;
-        // The login uses sasl.mechanism.controller.protocol.
+        // Authentication uses sasl.mechanism.controller.protocol.
         return SaslNetwork.of(transport, config.sasl().controllerLogin());
     }
 }

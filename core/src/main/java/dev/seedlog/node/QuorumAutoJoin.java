@@ -22,11 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this controller a dynamic voter whenever it is an observer, for controller.quorum.auto.join.enable (KIP-853). A
- * voter with this node's id and another directory is this node before it lost its disk, and is removed first. The
- * leader validates both changes as it does an operator's, so an outdated view of the voters only causes a rejection.
+ * Adds this controller to the dynamic voter set whenever it is an observer ({@code controller.quorum.auto.join.enable},
+ * KIP-853). If a voter has this node's id but a different directory id, that entry dates from before the node lost its
+ * disk and is removed first. The leader validates both requests just as it validates an operator's requests, so an
+ * outdated view of the voters can only cause a rejection.
  *
- * <p>A node that is a broker too joins only while that is registered. Otherwise it would undo its decommission.
+ * <p>A combined broker and controller node joins only while its broker is registered. Otherwise a decommissioned node
+ * would add itself back to the quorum.
  */
 final class QuorumAutoJoin {
 
@@ -58,7 +60,7 @@ final class QuorumAutoJoin {
         this.timer = env.timers().create("quorum auto join", this::check);
     }
 
-    /** Checks the voters after the interval, and from then on. */
+    /** Schedules the next periodic check of the voter set. */
     void schedule() {
         if (!isStopped) {
             timer.startIn(INTERVAL_NANOS);

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Rebuilds the metadata log of a stopped controller from the best surviving copy, after a majority of the controllers
- * has lost its disks. See {@link QuorumRecovery}.
+ * Implements {@code seedlog recover}, for use after a majority of the controllers have lost their disks. Rebuilds a
+ * stopped controller's metadata log from the best surviving copy. See {@link QuorumRecovery}.
  */
 public final class RecoverProgram implements NodeProgram {
 
@@ -38,9 +38,7 @@ public final class RecoverProgram implements NodeProgram {
     private final RecoverOptions options;
     private final Consumer<String> out;
 
-    /**
-     * @param out receives the lines for the operator, on the first shard
-     */
+    /** @param out receives the output lines; called on the first shard */
     public RecoverProgram(NodeConfig config, CodecInstances instances, RecoverOptions options, Consumer<String> out) {
         this.config = config;
         this.instances = instances;

@@ -14,10 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** The addresses of other nodes at which the last login or TLS handshake of a shard failed, for {@code status}. */
+/**
+ * Tracks the nodes with which this shard's most recent SASL authentication or TLS handshake failed, so that the
+ * {@code status} command can show the failures.
+ */
 final class RejectedLogins {
 
-    /** A shard retries far more often while it needs the other node. */
+    /** How long a failure is remembered. A shard that still needs the connection retries much more often than this. */
     private static final long MAX_AGE_NANOS = Nanos.ofSeconds(60);
 
     private final Clock clock;
@@ -30,12 +33,12 @@ final class RejectedLogins {
         this.clock = clock;
     }
 
-    /** An environment whose outgoing connections report to this object. */
+    /** Wraps an environment so that authentication failures on its outgoing connections are recorded here. */
     ShardEnv observe(ShardEnv env) {
         return new ObservedNetwork(env.network()).install(env);
     }
 
-    /** The reasons by address. */
+    /** Returns the reason for each recent failure, keyed by peer address. */
     SortedMap<String, String> reasons() {
         expire();
         SortedMap<String, String> reasons = new TreeMap<>();
@@ -47,7 +50,7 @@ final class RejectedLogins {
         byAddress.values().removeIf(rejection -> clock.nanoTime() - rejection.atNanos() > MAX_AGE_NANOS);
     }
 
-    /** Observes the connections that another network opens. */
+    /** Wraps a network to observe its outgoing connections. */
     private final class ObservedNetwork extends ForwardingNetwork {
 
         private final Network network;
@@ -67,7 +70,7 @@ final class RejectedLogins {
         }
     }
 
-    /** Passes the callbacks of a connection to its owner. */
+    /** Records a connection's authentication result, and forwards all callbacks to the original handler. */
     private final class Observer implements ConnectionHandler {
 
         private final String address;

@@ -29,7 +29,7 @@ final class RemoteAdmission implements ConnectionAdmission {
         mailbox.send(ApiRouting.FIRST_SHARD, new ShardControlMessage.Left(listener, address));
     }
 
-    /** The first shard has decided. */
+    /** Handles the first shard's decision on a pending connection. */
     void onMail(ShardControlMessage.Admitted mail) {
         asked.remove(mail.number()).accept(mail.decision());
     }

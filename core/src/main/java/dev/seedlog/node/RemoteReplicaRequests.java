@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests for the replicas of this shard to the controller through the first shard. */
+/** Sends a worker shard's controller requests via the first shard, which holds the controller connections. */
 final class RemoteReplicaRequests implements ShardControllerRequests {
 
     /** A pending reply with the type of its response. */

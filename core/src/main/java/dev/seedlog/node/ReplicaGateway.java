@@ -16,7 +16,10 @@ import dev.seedlog.wire.message.AlterPartitionResponse;
 import dev.seedlog.wire.message.AssignReplicasToDirsRequest;
 import dev.seedlog.wire.message.AssignReplicasToDirsResponse;
 
-/** Sends requests for the replicas of all shards to the controller. */
+/**
+ * Sends AlterPartition, AssignReplicasToDirs and AllocateProducerIds requests to the active controller on behalf of all
+ * shards. Runs on the first shard.
+ */
 final class ReplicaGateway implements ShardControllerRequests {
 
     private static final long TIMEOUT_MS = 30_000;
@@ -46,7 +49,7 @@ final class ReplicaGateway implements ShardControllerRequests {
         controller.submit(AllocateProducerIdsHandler.CALL, request, TIMEOUT_MS, reply);
     }
 
-    /** Handles a request of another shard. */
+    /** Forwards a request from a worker shard to the controller. */
     void onMail(int from, ShardControlMessage.AskController asked) {
         if (asked.request() instanceof AlterPartitionRequest request) {
             alterPartition(request, new MailedReply<>(from, asked.number()));

@@ -32,7 +32,10 @@ import dev.seedlog.wire.extension.StoreStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Provides the services of a shard with its partitions, its peers and the limits of its clients. */
+/**
+ * Gives a shard's services, such as the group and transaction coordinators, access to the components that they share:
+ * partitions, inter-broker connections, the authorizer, client quotas and memory budgets.
+ */
 final class ServiceHost implements BrokerShard {
 
     private final ShardEnv env;

@@ -21,17 +21,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages between the first shard, which owns directories and metadata, and the other shards. They are immutable or
- * belong to the receiver.
+ * Control messages between a node's first shard, which manages the log directories and the metadata, and the worker
+ * shards. Messages cross threads, so their contents are either immutable or handed over to the receiver.
  */
 sealed interface ShardControlMessage extends ShardMessage {
 
     /**
      * A log directory.
      *
-     * @param id its id; null if it is offline
-     * @param offline the reason if it is offline
-     * @param logs the logs in it that belong to the receiving shard
+     * @param id the directory id; null if the directory is offline
+     * @param offline why the directory is offline; null if it is online
+     * @param logs the logs in the directory that belong to the receiving shard
      */
     record Directory(String path, @Nullable Uuid id, @Nullable LogDirectoryOffline offline, FoundLogs logs) {
     }
@@ -47,9 +47,9 @@ sealed interface ShardControlMessage extends ShardMessage {
     /**
      * To a worker: apply the metadata, and accept connections without serving them yet.
      *
-     * @param kraftVersion the kraft.version, which does not change while a node runs
+     * @param kraftVersion the kraft.version at startup; workers are not told of later changes
      * @param listeners the bound addresses by name
-     * @param offers the APIs of the node
+     * @param offers the APIs that the node supports
      */
     record Follow(String clusterId, MetadataImage image, long offset, int kraftVersion, Map<String, HostPort> listeners,
             List<ApiDefinition<?>> offers) implements ShardControlMessage {
@@ -81,7 +81,7 @@ sealed interface ShardControlMessage extends ShardMessage {
     record Applied(long number) implements ShardControlMessage {
     }
 
-    /** To a worker: offer forwarded APIs in these versions. */
+    /** To a worker: the active controller's API versions, to be advertised for forwarded APIs. */
     record ControllerVersions(PeerVersions versions) implements ShardControlMessage {
     }
 
@@ -121,7 +121,7 @@ sealed interface ShardControlMessage extends ShardMessage {
     record Flushed() implements ShardControlMessage {
     }
 
-    /** To the first shard: the new content of a directory's checkpoints. */
+    /** To the first shard: updated log offsets for a directory's checkpoint files. */
     record Reports(String path, List<LogReport> reports) implements ShardControlMessage {
     }
 
@@ -133,7 +133,7 @@ sealed interface ShardControlMessage extends ShardMessage {
     record Cleaned(long number, String path, TopicPartition partition, long offset) implements ShardControlMessage {
     }
 
-    /** To the first shard: a log in this directory has lost records; write that down and confirm it. */
+    /** To the first shard: durably record that a log in this directory has lost records, then acknowledge. */
     record RecordsLost(long number, String path) implements ShardControlMessage {
     }
 

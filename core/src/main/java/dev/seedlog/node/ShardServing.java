@@ -46,8 +46,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the clients of a shard with its list of {@link BrokerService}s. On a node with several shards, requests are
- * routed to the owning shard.
+ * Handles client requests on one shard. Creates the shard's {@link BrokerService}s, and connects their API handlers to
+ * the client connections. On a node with several shards, each request is routed to the shard that hosts the relevant
+ * partition or coordinator.
  */
 final class ShardServing {
 
@@ -85,7 +86,7 @@ final class ShardServing {
         SaslHandlers.register(localApis);
     }
 
-    /** Adds a service and its rows, before {@code begin}. */
+    /** Adds a service and registers its API handlers. Must be called before {@code begin}. */
     void add(BrokerService service) {
         services.add(service);
         service.register(localApis);
@@ -101,14 +102,14 @@ final class ShardServing {
         return services.stream().flatMap(service -> service.internalTopics().stream()).toList();
     }
 
-    /** Starts on the first shard. */
+    /** Builds the request pipeline on the first shard. */
     void begin(ConnectionAdmission admission, MetadataGate gate) {
         ApiTable ungated = new ApiTable();
         begin(localApis(), admission, ungated.resumingAfter(
                 new MetadataGateStage(gate, new RequestPipeline(ungated, shard.failures()), shard.memory())));
     }
 
-    /** Starts on another shard, with the APIs of the node. */
+    /** Builds the request pipeline on a worker shard, given all APIs that the node supports. */
     void begin(List<ApiDefinition<?>> apis, ConnectionAdmission admission) {
         begin(apis, admission, RequestStage.NONE);
     }
@@ -136,12 +137,12 @@ final class ShardServing {
         services.forEach(service -> service.onMetadata(delta));
     }
 
-    /** Offers forwarded APIs in the versions of the active controller. */
+    /** Updates the advertised versions of forwarded APIs to match the active controller. */
     void onControllerVersions(PeerVersions versions) {
         apiVersions.onControllerVersions(versions);
     }
 
-    /** Reports the services and the requests of the clients. */
+    /** Reports service, request and quota metrics. */
     void report(MetricReport report) {
         if (clients != null) {
             clients.report(report);
@@ -150,15 +151,15 @@ final class ShardServing {
         }
     }
 
-    /** The client connections, which are not served at first. */
+    /** The client connection manager, which reads no requests until its {@code serve} method is called. */
     ConnectionManager clients() {
         return requireClients();
     }
 
     /**
-     * Handles a message about clients' requests.
+     * Handles a message from another shard that concerns client requests.
      *
-     * @return false if it is about something else
+     * @return false if the message was not handled
      */
     boolean onMessage(int from, ShardMessage message) {
         if (message instanceof UsageReport report) {
@@ -175,7 +176,7 @@ final class ShardServing {
         return isHandled;
     }
 
-    /** Called after the writes of the turn have returned. */
+    /** Sends pending responses. Called after this event loop iteration's log writes have returned. */
     void endTurn() {
         if (work != null) {
             work.endTurn();
@@ -185,14 +186,14 @@ final class ShardServing {
         }
     }
 
-    /** Called after the turn's messages to other shards were sent or queued. */
+    /** Called after this event loop iteration's messages to other shards have been sent or queued. */
     void mailLeft() {
         if (work != null) {
             work.mailLeft();
         }
     }
 
-    /** Closes the connections, and rejects requests of other shards. */
+    /** Closes client connections, and rejects requests from other shards. */
     void close() {
         requireClients().close();
         shard.quotas().close();

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The log directories on a worker shard. The first shard owns them and writes their checkpoints. */
+/**
+ * A worker shard's view of the node's log directories. The worker manages its own logs, but sends checkpoint updates to
+ * the first shard, which writes each directory's checkpoint files.
+ */
 final class SharedDirectories {
 
     private final ShardMailbox mailbox;
@@ -43,7 +46,7 @@ final class SharedDirectories {
         return all;
     }
 
-    /** Handles a message of the first shard. */
+    /** Handles a message from the first shard. */
     void onMail(ShardControlMessage mail) {
         if (mail instanceof ShardControlMessage.Checkpointed done) {
             waiting.remove(done.number()).onDone(done.failure());

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the state of Kafka or of another release with which this node cannot start. It changes no file, so the other
- * software can still use the directories. Each obstacle is a text with its remedy.
+ * Detects data written by Apache Kafka or another Seedlog release that prevents this node from starting, such as
+ * unsupported feature levels or old message formats. No files are modified, so the previous software can still use the
+ * directories. Each problem is reported as a message that includes the fix.
  */
 final class StartObstacles {
 
@@ -36,9 +37,9 @@ final class StartObstacles {
     private final List<String> found = new ArrayList<>();
 
     /**
-     * Checks the directories of a node that starts.
+     * Checks a node's directories at startup.
      *
-     * @throws IllegalStateException with all obstacles
+     * @throws IllegalStateException if the node cannot start; the message lists all problems
      */
     static void requireNone(Disk disk, RecordReader reader, NodeConfig node) {
         StartObstacles obstacles = new StartObstacles();
@@ -57,7 +58,7 @@ final class StartObstacles {
         return found;
     }
 
-    /** Searches the metadata log, and returns the image of its records of these types. */
+    /** Checks the metadata log, and returns an image built from the given record types. */
     MetadataImage searchMetadata(Disk disk, RecordReader reader, NodeConfig node, Set<MetadataRecordType> types) {
         try {
             MetadataImage image = StoredMetadata.imageOf(disk, reader, node, types);
@@ -71,7 +72,10 @@ final class StartObstacles {
         }
     }
 
-    /** Searches an image. An earlier release has also tiered at level 0, so Kafka must have left a trace. */
+    /**
+     * Checks a metadata image. An earlier Seedlog release also supported tiered topics at Seedlog feature level 0, so
+     * such topics are reported only if there is evidence that Kafka tiered them.
+     */
     void search(MetadataImage image, boolean hasTraceOfKafka) {
         found.addAll(image.features().obstacles(SupportedFeatures.CURRENT));
         List<String> tiered = tieredTopics(image);
@@ -83,7 +87,7 @@ final class StartObstacles {
         }
     }
 
-    /** Searches the logs of partitions. */
+    /** Checks the partition logs for records in message format 0 or 1. */
     void searchLogs(Disk disk, NodeConfig node, Consumer<DiskException> onUnreadable) {
         OldFormatSearch search = new OldFormatSearch(disk, onUnreadable);
         if (node.has(ProcessRole.BROKER)) {
@@ -99,7 +103,7 @@ final class StartObstacles {
         return image.topics().idByName().keySet().stream().filter(image.configs()::isTiered).toList();
     }
 
-    /** The first names of a list, for a sentence. */
+    /** Formats a list of names for a message, abbreviating long lists. */
     static String names(Collection<String> names) {
         return String.join(", ", names.stream().limit(MAX_SHOWN_NAMES).toList())
                 + (names.size() > MAX_SHOWN_NAMES ? " and " + (names.size() - MAX_SHOWN_NAMES) + " more" : "");

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs why a node is not ready: 5 seconds after a state began, then each minute until the next state. It can also give
- * up after server.max.startup.time.ms.
+ * Logs what a node is waiting for when startup is slow. The first warning appears 5 seconds into a startup step, and is
+ * repeated every minute until the step completes. Also aborts startup if {@code server.max.startup.time.ms} is
+ * exceeded.
  */
 final class StartupReporter {
 
@@ -31,7 +32,7 @@ final class StartupReporter {
     /**
      * Creates an inactive reporter.
      *
-     * @param waitingFor the reason why the current state is not complete, and the remedy
+     * @param waitingFor describes what the current step is waiting for and what the operator can do
      * @param observer receives each report
      */
     StartupReporter(Clock clock, Timers timers, Supplier<String> waitingFor, Consumer<String> observer) {
@@ -42,7 +43,7 @@ final class StartupReporter {
         this.observer = observer;
     }
 
-    /** Calls {@code onTimeout} with the reason if the start takes longer than this from now on. */
+    /** Calls {@code onTimeout} with an error message unless startup completes within {@code limitMs} from now. */
     void limitTo(long limitMs, Consumer<String> onTimeout) {
         if (limitMs < Long.MAX_VALUE) {
             limit = timers.create("startup limit", () -> onTimeout.accept("the node is not ready after"
@@ -51,7 +52,7 @@ final class StartupReporter {
         }
     }
 
-    /** The start has reached another state. */
+    /** Restarts the warning timer for a new startup step, or stops the timers once startup is over. */
     void onState(BootState state) {
         if (state.ordinal() < BootState.SERVING.ordinal()) {
             beganNanos = clock.nanoTime();

@@ -4,11 +4,12 @@ import dev.seedlog.base.Nanos;
 import dev.seedlog.env.Clock;
 
 /**
- * The times that a stopping node waits for others: first to hand over its partitions, then for a leader of the quorum.
+ * Limits how long a node waits for other nodes during shutdown: first to transfer partition leadership, and then for a
+ * new quorum leader.
  *
- * <p>The last node of a cluster waits in vain both times, and cannot tell that from a failover. Docker kills it ten
- * seconds after SIGTERM. So both waits count from the signal. By default they end after seven seconds, and leave three
- * to flush the logs.
+ * <p>For the last running node of a cluster, both waits time out, because the node cannot distinguish that situation
+ * from a failover in progress. Docker kills a container ten seconds after SIGTERM, so both timeouts are measured from
+ * the signal. By default the waits end after seven seconds in total, leaving three seconds to flush the logs.
  */
 final class StopLimits {
 
@@ -25,17 +26,17 @@ final class StopLimits {
         this.timing = timing;
     }
 
-    /** Records that the stop begins now. */
+    /** Records the start time of the shutdown. */
     void begin() {
         beganNanos = clock.nanoTime();
     }
 
-    /** The limit of the controlled shutdown: two thirds of {@code broker.session.timeout.ms}. */
+    /** The controlled shutdown timeout: two thirds of {@code broker.session.timeout.ms}. */
     long partitionsNanos() {
         return Nanos.ofMillis(timing.sessionTimeoutMs() * 2 / 3);
     }
 
-    /** The time that is left for the quorum. */
+    /** The remaining time to wait for a new quorum leader; at least one second. */
     long quorumNanos() {
         return Math.max(MIN_QUORUM_NANOS, MAX_QUORUM_NANOS - (clock.nanoTime() - beganNanos));
     }

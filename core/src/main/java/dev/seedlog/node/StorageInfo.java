@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * The state of a node's directories, as {@code kafka-storage info} reports it.
  *
  * @param directories the directories that exist, in alphabetical order
- * @param identity the identity of the first formatted one; null if there is none
- * @param problems a sentence for each directory that is missing, unformatted, unreadable or foreign
+ * @param identity the identity of the first formatted directory; null if no directory is formatted
+ * @param problems a message for each directory that is missing, unformatted or unreadable, or that belongs to another
+ *     node or cluster
  */
 public record StorageInfo(List<String> directories, @Nullable MetaProperties identity, List<String> problems) {
 
@@ -27,7 +28,7 @@ public record StorageInfo(List<String> directories, @Nullable MetaProperties ide
         problems = List.copyOf(problems);
     }
 
-    /** Reads the directories. It changes and locks nothing, so the node may be running. */
+    /** Reads the directories without modifying or locking them, so the node may be running. */
     public static StorageInfo read(Disk disk, NodeConfig config) {
         SortedSet<String> paths = new TreeSet<>(config.logDirs());
         paths.add(config.metadataLogDir());

@@ -14,16 +14,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Measures a broker's disks for each heartbeat, and collects the sizes of all shards' logs when they are asked for. */
+/**
+ * Supplies the storage statistics in broker heartbeats. Disk usage is included in every heartbeat. Log sizes are
+ * collected from all shards only when the controller requests them.
+ */
 final class StorageReporter {
     private final Replicas replicas;
     private final ShardMailbox mailbox;
     private final List<LogSizesField> parts = new ArrayList<>();
-    /** Null unless sizes are being collected. */
+    /** The completion callback of the log size collection in progress, or null if there is none. */
     private @Nullable Runnable whenCollected;
     private @Nullable LogSizesField collected;
 
-    /** @param replicas those of the first shard */
+    /** @param replicas the first shard's replicas */
     StorageReporter(Replicas replicas, ShardMailbox mailbox) {
         this.replicas = replicas;
         this.mailbox = mailbox;
@@ -40,8 +43,8 @@ final class StorageReporter {
     }
 
     /**
-     * The sum of the file systems that can take new replicas, or of all if each directory is cordoned. A directory that
-     * is offline or cannot be measured is left out.
+     * Returns the combined usage of the file systems that can accept new replicas. If every directory is cordoned, the
+     * cordoned directories are counted instead. Directories that are offline or cannot be measured are omitted.
      */
     DiskUsageField diskUsage() {
         LogDirectories directories = replicas.directories();
@@ -60,7 +63,7 @@ final class StorageReporter {
         return new DiskUsageField(totalBytes, usedBytes);
     }
 
-    /** Asks all shards for their sizes, unless that is in progress. */
+    /** Requests the log sizes from all shards, unless a collection is already in progress. */
     void collectSizes(Runnable done) {
         if (whenCollected == null) {
             whenCollected = done;
@@ -69,7 +72,7 @@ final class StorageReporter {
         }
     }
 
-    /** Takes the sizes of one shard. */
+    /** Records the log sizes reported by one shard. */
     void onSizes(LogSizesField ofShard) {
         parts.add(ofShard);
         if (parts.size() == mailbox.count()) {
@@ -82,7 +85,10 @@ final class StorageReporter {
         }
     }
 
-    /** Returns the collected sizes once; otherwise null. The controller asks again if their heartbeat is lost. */
+    /**
+     * Returns and clears the collected log sizes, or returns null if there are none. If the heartbeat that carries the
+     * sizes is lost, the controller requests them again.
+     */
     @Nullable LogSizesField takeSizes() {
         LogSizesField sizes = collected;
         collected = null;

@@ -4,9 +4,9 @@ import dev.seedlog.env.ShardMessage;
 import dev.seedlog.env.ShardProgram;
 
 /**
- * A shard of an operator's tool, which has no connections and no messages.
+ * Runs a command-line tool as a shard that uses neither network connections nor messages from other shards.
  *
- * @param work runs at the start, and ends the shard then or in a later turn
+ * @param work runs at startup, and must stop the shard either immediately or asynchronously
  */
 public record ToolShard(Runnable work) implements ShardProgram {
 
@@ -22,11 +22,11 @@ public record ToolShard(Runnable work) implements ShardProgram {
 
     @Override
     public void endTurn() {
-        // Each step writes its own data.
+        // Nothing to do: tools do not queue writes for the end of the event loop iteration.
     }
 
     @Override
     public void stop() {
-        // The work is short, and ends by itself.
+        // Ignore the stop request: the tool finishes quickly on its own.
     }
 }

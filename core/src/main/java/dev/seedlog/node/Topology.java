@@ -14,9 +14,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The nodes of a cluster with their roles, and the settings that follow from them. Tests, the simulator, {@code seedlog
- * cluster} and {@code seedlog storm} all describe their clusters with it. A topology has no addresses: the caller
- * passes them to {@link #settings}.
+ * Describes a cluster's nodes and their roles, and derives each node's settings from that layout. Used by tests, the
+ * simulator, {@code seedlog cluster} and {@code seedlog storm}. A topology contains no network addresses; the caller
+ * passes those to {@link #settings}.
  *
  * @param members the nodes, each with its own id
  * @param hasDynamicVoters whether the first controller starts as the only voter and others are added later (KIP-853);
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 public record Topology(List<Member> members, boolean hasDynamicVoters) {
 
-    /** The name of the listener of controllers. All other listeners belong to brokers. */
+    /** The controller listener name. All other listeners are broker listeners. */
     public static final String CONTROLLER_LISTENER = "CONTROLLER";
 
     /** The setting that lists static voters. */
@@ -85,7 +85,7 @@ public record Topology(List<Member> members, boolean hasDynamicVoters) {
      */
     public record Listener(String name, HostPort bound, HostPort advertised) {
 
-        /** A listener that is reached at its own address. */
+        /** Creates a listener that advertises its bound address. */
         public Listener(String name, HostPort address) {
             this(name, address, address);
         }
@@ -104,19 +104,19 @@ public record Topology(List<Member> members, boolean hasDynamicVoters) {
         }
     }
 
-    /** So many nodes with both roles, with ids from 1 and static voters. */
+    /** Creates a static quorum topology in which every node is both broker and controller. Node ids start at 1. */
     public static Topology combined(int nodes) {
         return of(nodes, nodes, nodes);
     }
 
-    /** Nodes with one role each and static voters. The controllers have the first ids, from 1. */
+    /** Creates a static quorum topology with dedicated controllers and brokers. Ids start at 1, controllers first. */
     public static Topology separate(int controllers, int brokers) {
         return of(controllers, brokers, 0);
     }
 
     /**
-     * Nodes with ids from 1 and static voters: first the pure controllers, then the nodes with both roles, then the
-     * pure brokers.
+     * Creates a static quorum topology. Node ids start at 1 and are assigned to controller-only nodes first, then to
+     * combined nodes, and then to broker-only nodes.
      *
      * @param combined the number of nodes that count both as a controller and as a broker
      * @throws IllegalArgumentException if there is no controller, or more combined nodes than controllers or brokers
@@ -172,17 +172,20 @@ public record Topology(List<Member> members, boolean hasDynamicVoters) {
         return members.size() == 1;
     }
 
-    /** Three replicas, or one on each broker if there are fewer. */
+    /** Returns 3, or the number of brokers if that is smaller, but at least 1. */
     public int defaultReplicationFactor() {
         return Math.max(1, Math.min(brokers().size(), MAX_DEFAULT_REPLICAS));
     }
 
-    /** The largest {@code min.insync.replicas} with which the default replicas accept writes while one is down. */
+    /**
+     * The largest {@code min.insync.replicas} that still allows writes with one replica down, given the default
+     * replication factor; at least 1.
+     */
     public int defaultMinInSyncReplicas() {
         return Math.max(1, defaultReplicationFactor() - 1);
     }
 
-    /** The replication of the internal topics. With Kafka's defaults, they could not be created on fewer brokers. */
+    /** Returns replication settings for the internal topics. Kafka's defaults would require at least three brokers. */
     public Map<String, String> internalTopicSettings() {
         Map<String, String> settings = new TreeMap<>();
         settings.put("offsets.topic.replication.factor", String.valueOf(defaultReplicationFactor()));
@@ -191,17 +194,17 @@ public record Topology(List<Member> members, boolean hasDynamicVoters) {
         return settings;
     }
 
-    /** Whether a node founds the quorum, and so must be formatted before its first start. The others join it. */
+    /** Returns whether the node bootstraps the quorum and so must be formatted first. Other nodes join the quorum. */
     public boolean needsFormat(Member member) {
         return hasDynamicVoters ? member.equals(controllers().get(0)) : member.isController();
     }
 
     /**
-     * The settings that give a node its place in the cluster: id, roles, listeners and voters.
+     * Returns a node's id, role, listener and quorum settings.
      *
-     * @param listeners the listeners of each node, the one for clients first. A node ignores those of a role that it
-     *     does not have
-     * @return a new map, to which the caller may add
+     * @param listeners returns each node's listeners, with the client listener first. Listeners for a role that the
+     *     node does not have are ignored
+     * @return a new mutable map
      * @throws IllegalArgumentException if a controller has no listener named {@value #CONTROLLER_LISTENER}
      */
     public Map<String, String> settings(Member member, Function<Member, List<Listener>> listeners) {

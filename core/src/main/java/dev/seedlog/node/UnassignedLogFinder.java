@@ -15,7 +15,11 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the {@link UnassignedLogs} of a broker before it registers. Afterwards, it would set them aside. */
+/**
+ * Finds local partition logs that the metadata does not assign to this broker after a quorum recovery
+ * ({@link UnassignedLogs}). The search runs before registration, because the broker would quarantine these logs
+ * afterwards.
+ */
 final class UnassignedLogFinder {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnassignedLogFinder.class);
@@ -23,7 +27,7 @@ final class UnassignedLogFinder {
     private UnassignedLogFinder() {
     }
 
-    /** The logs in the online directories that can still take part in a comparison. */
+    /** Returns the unassigned logs in online directories for which the controller has yet to compare replica logs. */
     static UnassignedLogs find(List<LogDirectory> directories, MetadataImage metadata, int brokerId) {
         SortedSet<TopicPartitionId> found = new TreeSet<>();
         for (LogDirectory directory : directories) {

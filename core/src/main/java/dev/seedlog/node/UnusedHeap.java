@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Lends the heap that a shard's stored state leaves unused to its clients. It takes it back as the state grows, and
- * while any shard has a {@link HeapLoan}.
+ * Lets a shard's client connections use heap that is not needed for long-lived state, such as replicas, producer ids
+ * and groups. The client memory budget shrinks again as that state grows, and while any shard has reserved memory for a
+ * large record ({@link HeapLoan}).
  */
 final class UnusedHeap implements NodeHeap {
     private static final long INTERVAL_NANOS = Nanos.ofSeconds(1);
@@ -28,7 +29,7 @@ final class UnusedHeap implements NodeHeap {
     private long stateBytes;
     private long clientBytes;
 
-    /** Starts to lend. */
+    /** Starts adjusting the client memory budget periodically. */
     UnusedHeap(MemoryBudget clients, Shards shards, Timers timers) {
         this.clients = clients;
         this.shards = shards;
@@ -37,7 +38,7 @@ final class UnusedHeap implements NodeHeap {
         timer.startIn(INTERVAL_NANOS);
     }
 
-    /** Adds a kind of state, by its size in bytes. */
+    /** Registers a supplier that reports the current size, in bytes, of one kind of long-lived state. */
     void count(LongSupplier sizeBytes) {
         states.add(sizeBytes);
     }
@@ -62,7 +63,8 @@ final class UnusedHeap implements NodeHeap {
         long heapBytes = shards.memoryBytes() / shards.count();
         long besideLoans =
                 HeapShare.clientBytes(heapBytes, stateBytes + shards.addTo(NodeTotal.LOANS, 0) / shards.count());
-        // Loans were granted beside the memory in use. So they make frames wait, and evict no client.
+        // Reservations were granted in addition to the memory that clients already use. They may therefore delay new
+        // requests, but must not lower the limit so far that a client is evicted.
         clients.limitTo(Math.min(HeapShare.clientBytes(heapBytes, stateBytes),
                 Math.max(besideLoans, Math.min(clients.limitBytes(), clientBytes + clientBytes / HEADROOM_PART))));
     }

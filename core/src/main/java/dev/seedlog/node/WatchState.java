@@ -5,15 +5,15 @@ import java.util.Set;
 
 /** The state of a broker's process as seen from a controller. */
 enum WatchState {
-    /** No connection was established since the registration. This proves nothing. */
+    /** The broker has not been reached yet, or the connection failed in a way that does not indicate a dead process. */
     UNREACHED,
     /** Connected: the process is alive. */
     WATCHING,
-    /** The connection was closed by the peer. A new one is attempted. */
+    /** The peer closed the connection. The controller tries to reconnect. */
     ENDED,
     /**
-     * The address refused one connection. A second one is attempted after a pause, because a restarting listener may
-     * refuse briefly.
+     * One connection attempt was refused. The controller tries again after a pause, because a restarting listener may
+     * refuse connections briefly.
      */
     REFUSED,
     /**

@@ -21,8 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A shard of a node other than the first. It has partitions, coordinators and clients, and follows the messages of the
- * first shard ({@link WorkerState}).
+ * Runs one of a node's additional shards (single-threaded event loops). Each worker hosts a subset of the broker's
+ * partitions, coordinators and client connections.
+ *
+ * <p>Node-wide state stays on the first shard ({@link NodeShard}), which sends {@link ShardControlMessage}s to deliver
+ * metadata and to move the worker through its lifecycle ({@link WorkerState}). The worker in turn relies on the first
+ * shard to contact the controller, write checkpoints and enforce connection limits.
  */
 final class WorkerShard implements ShardProgram {
 
@@ -36,11 +40,17 @@ final class WorkerShard implements ShardProgram {
     private final RemoteAdmission admission;
     private final RemoteReplicaRequests controller;
     private WorkerState state = WorkerState.NEW;
+    /** The latest metadata image received from the first shard. */
     private MetadataImage image = MetadataImage.EMPTY;
+    /** The last metadata offset reflected in {@link #image}, or -1. */
     private long metadataOffset = -1;
+    /** This shard's view of the log directories. Null before the LOADING state. */
     private @Nullable SharedDirectories directories;
+    /** This shard's partitions. Null before the LOADING state. */
     private @Nullable DataPlane data;
+    /** Handles client requests. Null before the FOLLOWING state. */
     private @Nullable ShardServing serving;
+    /** The number of shards that have not yet replied to this shard's Flush message. */
     private int unflushed;
 
     WorkerShard(NodeConfig config, CodecInstances instances, ShardEnv env, NodeControl control) {
@@ -55,7 +65,7 @@ final class WorkerShard implements ShardProgram {
 
     @Override
     public void start() {
-        // Waits for the first shard.
+        // Nothing to do until the first shard sends Load.
     }
 
     @Override
@@ -148,12 +158,12 @@ final class WorkerShard implements ShardProgram {
         try {
             follow.listeners().forEach(requireServing().clients()::share);
         } catch (NetworkException e) {
-            // The first shard has closed the directories, because the node stops.
+            // The first shard has already closed the listeners because the node is shutting down.
             LOG.debug("{}", e.getMessage());
         }
     }
 
-    /** Waits until other shards have sent the responses that they got from this one. */
+    /** Asks the other shards to confirm that they have sent the client responses that this shard passed to them. */
     private void flushResponses() {
         unflushed = mailbox.count() - 1;
         mailbox.sendToOthers(new ShardControlMessage.Flush());
@@ -218,7 +228,7 @@ final class WorkerShard implements ShardProgram {
 
     @Override
     public void stop() {
-        // Waits for the first shard, which moves the leaderships first.
+        // Wait for Close, which the first shard sends after transferring partition leadership.
     }
 
     private void become(WorkerState next) {
@@ -227,12 +237,12 @@ final class WorkerShard implements ShardProgram {
         state = next;
     }
 
-    /** The data of this shard, once it is loaded. */
+    /** Returns this shard's partitions. The Load message must have been received. */
     private DataPlane requireData() {
         return requireNonNull(data);
     }
 
-    /** The serving part, once this shard follows the metadata. */
+    /** Returns this shard's request handling. The Follow message must have been received. */
     private ShardServing requireServing() {
         return requireNonNull(serving);
     }

@@ -23,17 +23,26 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Controls the other shards of a node. A step is complete when all of them have done it. */
+/**
+ * Coordinates a node's worker shards from the first shard. Each startup or shutdown step is sent to all workers, and
+ * completes when every worker has acknowledged it. A shutdown or fatal error cancels the step in progress. This class
+ * also handles the workers' checkpoint and connection admission requests.
+ */
 final class WorkerShards {
 
     private final ShardMailbox mailbox;
     private final NodeDirectories directories;
     private final ConnectionAdmission admission;
     private final MetadataGate gate;
+    /** The number of workers that have not yet acknowledged the current step. */
     private int waitingFor;
+    /** The completion callback of the current step, or null if no step is in progress. */
     private @Nullable Runnable whenAllDid;
+    /** Whether metadata changes are being forwarded to the workers. */
     private boolean following;
+    /** Whether shutdown has started, so that late acknowledgements of startup steps are ignored. */
     private boolean closing;
+    /** Whether a fatal error has occurred, so that only ResponsesFlushed counts as an acknowledgement. */
     private boolean failing;
 
     WorkerShards(ShardMailbox mailbox, NodeDirectories directories, ConnectionAdmission admission) {
@@ -43,7 +52,7 @@ final class WorkerShards {
         this.gate = new MetadataGate(mailbox.count());
     }
 
-    /** Lets them recover their logs. */
+    /** Tells the workers to recover their logs. */
     void load(MetadataImage image, long offset, Runnable done) {
         begin(done);
         for (int shard = 1; shard < mailbox.count(); shard++) {
@@ -75,7 +84,7 @@ final class WorkerShards {
         return whenAllDid == null ? 0 : waitingFor;
     }
 
-    /** Lets them apply the metadata and share the listeners. */
+    /** Tells the workers to apply the metadata and to accept connections on the node's listeners. */
     void follow(MetadataQuorum quorum, Map<String, HostPort> listeners, List<ApiDefinition<?>> offers,
             Runnable done) {
         begin(done);
@@ -86,7 +95,7 @@ final class WorkerShards {
         endIfAllDid();
     }
 
-    /** Sends them a metadata change. */
+    /** Sends a metadata change to the workers. */
     void onMetadata(MetadataImage image, MetadataDelta delta, long offset) {
         if (following) {
             mailbox.sendToOthers(new ShardControlMessage.Changed(image, delta, offset, gate.changed()));
@@ -103,17 +112,17 @@ final class WorkerShards {
         return gate;
     }
 
-    /** Lets them serve clients. */
+    /** Tells the workers to start serving clients. */
     void serve() {
         mailbox.sendToOthers(new ShardControlMessage.Serve());
     }
 
-    /** Reports an offline directory. */
+    /** Tells the workers that a log directory is offline. */
     void directoryOffline(String path, LogDirectoryOffline reason) {
         mailbox.sendToOthers(new ShardControlMessage.Offline(path, reason));
     }
 
-    /** Closes their connections and logs, even during another step. */
+    /** Tells the workers to close their connections and logs, cancelling any step in progress. */
     void close(Runnable done) {
         begin(done);
         following = false;
@@ -124,9 +133,9 @@ final class WorkerShards {
     }
 
     /**
-     * Waits until all their responses are sent, before the node stops because of an error.
+     * Tells the workers to send their pending responses before the node stops because of an error.
      *
-     * @param done called once after that
+     * @param done called once, when all responses have been sent
      */
     void flushResponses(Runnable done) {
         begin(done);
@@ -142,7 +151,7 @@ final class WorkerShards {
         whenAllDid = done;
     }
 
-    /** A shard has completed a step, which may have been cancelled. */
+    /** Counts a worker's acknowledgement, unless it belongs to a cancelled step. */
     private void oneDid(boolean ofThisStep) {
         if (ofThisStep) {
             waitingFor--;
@@ -158,7 +167,7 @@ final class WorkerShards {
         }
     }
 
-    /** Handles a message of another shard. */
+    /** Handles a message from a worker. */
     void onMail(int from, ShardControlMessage mail) {
         if (mail instanceof ShardControlMessage.Loaded || mail instanceof ShardControlMessage.Following) {
             oneDid(!closing && !failing);

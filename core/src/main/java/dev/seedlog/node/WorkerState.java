@@ -1,6 +1,6 @@
 package dev.seedlog.node;
 
-/** The states of a worker shard, in order. CLOSING may follow any other. */
+/** The lifecycle states of a worker shard, in order. CLOSING can be entered from any earlier state. */
 enum WorkerState {
 
     /** Waits for the first shard. */

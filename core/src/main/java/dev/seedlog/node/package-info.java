@@ -1,19 +1,24 @@
 /**
- * A node: the order in which it starts and stops, its roles, and how its parts are connected.
+ * Assembles a Seedlog node from its components, and manages startup and shutdown of the broker and controller roles.
  *
- * <p>{@code BrokerProgram} starts a {@code NodeShard} on the first shard of a node and a {@code WorkerShard} on the
- * others. {@code BootState} lists the steps of a start: cluster id, log directories, metadata, logs, listeners and
- * registration, unfencing, serving. A step that takes longer than 5 s is logged with what it waits for and what would
- * help ({@code StartupReporter}).
+ * <p>A node runs one or more <i>shards</i>: single-threaded event loops that each have their own partitions and
+ * connections. The code calls one event loop iteration a <i>turn</i>. {@code BrokerProgram} starts a {@code NodeShard}
+ * on the first shard and a {@code WorkerShard} on each additional shard.
  *
- * <p><b>Services.</b> {@code ShardServing} has the list of the {@code BrokerService}s of a shard.
+ * <p><b>Startup.</b> {@code BootState} lists the steps: determine the cluster id, open the log directories, load the
+ * metadata, recover the logs, open the listeners and register, wait to be unfenced, and serve clients. If a step takes
+ * longer than 5 seconds, {@code StartupReporter} logs what the node is waiting for and what the operator can do.
  *
- * <p><b>Restarts.</b> A broker that lost no data names its previous epoch when it registers (KIP-966), and stays in
- * the ISR. Kafka's brokers do so after a clean shutdown only. Here a killed process loses nothing either, unless the
- * machine was rebooted with unflushed records. {@code DurabilityMarker} in {@code log.directory} proves this.
+ * <p><b>Services.</b> {@code ShardServing} creates the {@code BrokerService}s that handle client requests on each
+ * shard.
  *
- * <p><b>Dead brokers.</b> {@code BrokerWatches} detects them by connections. {@code controller.EarlyFencing} decides
- * which of them are fenced before their session expires.
+ * <p><b>Restarts.</b> A broker that has lost no data sends its previous broker epoch when it registers (KIP-966), and
+ * stays in the ISR. Apache Kafka brokers send the epoch only after a clean shutdown. A Seedlog broker can also do so
+ * after being killed, because it loses no data unless the host rebooted with unflushed records.
+ * {@code DurabilityMarker} in the {@code log.directory} package determines whether that is the case.
+ *
+ * <p><b>Dead brokers.</b> {@code BrokerWatches} detects dead brokers from closed and refused connections.
+ * {@code controller.node.EarlyFencing} decides whether to fence such a broker before its session expires.
  */
 @NullMarked
 package dev.seedlog.node;
