@@ -2,9 +2,9 @@
 # Runs a sweep of specs/FAULTS.md: one fault in one file of one node, or one slip of an operator. Each case prints one line
 # as soon as it is decided.
 #
-#   ci/sweep.sh                                 runs each kind of file, field and fault, and writes specs/SWEEP.md
+#   ci/sweep.sh                                 runs each kind of file, field and fault, and writes specs/results/file-faults.md
 #   ci/sweep.sh 'STOPPED plain-0/.*, no file'   runs all cases whose line matches a pattern
-#   ci/sweep.sh --slips [PATTERN]               the same for slips, and specs/SLIPS.md
+#   ci/sweep.sh --slips [PATTERN]               the same for slips, and specs/results/operator-errors.md
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=ci/lib.sh
@@ -13,12 +13,12 @@ source ci/lib.sh
 source ci/lib/sim-tests.sh
 
 LIMIT_MINUTES=40
-program=Sweep page=SWEEP.md
+program=Sweep page=file-faults.md
 if [[ ${1:-} == --slips ]]; then
-    program=SlipSweep page=SLIPS.md
+    program=SlipSweep page=operator-errors.md
     shift
 fi
 mkdir -p target/sweep
 build_sim_tests target/sweep/build.log
 run_sim_program "$LIMIT_MINUTES" "dev.seedlog.sim.sweep.$program" "$@" >"target/sweep/$page" || fail "the sweep"
-(($# > 0)) || cp "target/sweep/$page" "specs/$page"
+(($# > 0)) || cp "target/sweep/$page" "specs/results/$page"
