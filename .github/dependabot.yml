@@ -77,13 +77,15 @@ updates:
         update-types: [version-update:semver-minor, version-update:semver-major]
 
   - package-ecosystem: npm
-    directory: /ci/clients/kafkajs
+    directories:
+      - /ci/clients/kafkajs
+      - /ci/site
     schedule:
       interval: weekly
     commit-message:
       prefix: ci
     groups:
-      kafkajs:
+      npm:
         patterns: ['*']
 
   - package-ecosystem: github-actions

@@ -10,8 +10,5 @@ source ci/lib.sh
 # shellcheck source=ci/lib/checks.sh
 source ci/lib/checks.sh
 
-need chromium chromium
-need chromedriver chromium-driver
-# Only Debian's own Python finds Debian's modules.
-/usr/bin/python3 -c 'import selenium' 2>/dev/null || need selenium python3-selenium
+need_browser
 /usr/bin/python3 ci/page/check.py -v "$@"

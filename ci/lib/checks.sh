@@ -44,6 +44,13 @@ need() {
     DEBIAN_FRONTEND=noninteractive $sudo apt-get -qq -y install "$2" >/dev/null
 }
 
+# Installs Chromium and Selenium. Only Debian's own Python finds Debian's modules.
+need_browser() {
+    need chromium chromium
+    need chromedriver chromium-driver
+    /usr/bin/python3 -c 'import selenium' 2>/dev/null || need selenium python3-selenium
+}
+
 # Sums the reports of surefire below a folder; no test at all is a failure too.
 summarize() {
     find "$1" -path '*/target/surefire-reports/TEST-*.xml' -print0 | xargs -0 -r grep -h -m1 '<testsuite ' \
