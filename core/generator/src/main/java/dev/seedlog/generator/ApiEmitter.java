@@ -3,7 +3,7 @@ package dev.seedlog.generator;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes the table of APIs. */
+/** Generates the enum that lists the Kafka protocol APIs. */
 final class ApiEmitter {
 
     private static final int API_VERSIONS_KEY = 18;

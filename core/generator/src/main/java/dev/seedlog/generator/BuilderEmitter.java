@@ -2,7 +2,7 @@ package dev.seedlog.generator;
 
 import java.util.stream.Collectors;
 
-/** Writes the builder of a structure. */
+/** Generates the builder class for a message or a nested structure. */
 final class BuilderEmitter {
 
     private final StructDefinition struct;

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the table of the records of coordinators, whose numbers are unique only within each coordinator. */
+/** Generates the enum of coordinator record types. Type ids are unique only within each coordinator. */
 final class CoordinatorTypeEmitter {
 
-    /** A type of record: a key and a value with the same number. */
+    /** A coordinator record type: a key definition and a value definition that share a type id. */
     private record Type(DefinitionSet set, MessageDefinition key, MessageDefinition value) {
 
         /** The group coordinator's names are unique as they are, and so are the others'. */

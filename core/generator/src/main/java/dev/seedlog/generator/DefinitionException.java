@@ -1,6 +1,6 @@
 package dev.seedlog.generator;
 
-/** A definition that cannot be understood; the message names the file and, where there is one, the field. */
+/** Thrown when a message definition is invalid. The error message names the file and, if applicable, the field. */
 public final class DefinitionException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

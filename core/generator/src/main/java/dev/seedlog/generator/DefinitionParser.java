@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one definition: JSON with {@code //} comments. */
+/** Parses a Kafka message definition file, which is JSON with {@code //} comments. */
 final class DefinitionParser {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()

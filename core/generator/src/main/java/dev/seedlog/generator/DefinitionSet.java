@@ -2,7 +2,7 @@ package dev.seedlog.generator;
 
 import java.util.Locale;
 
-/** Where definitions come from, and the package that their classes go to. */
+/** A group of message definitions from the same source, and the Java package for the generated classes. */
 enum DefinitionSet {
     /** Requests, responses, headers, control records, and what clients say to each other. */
     CLIENTS("message"),

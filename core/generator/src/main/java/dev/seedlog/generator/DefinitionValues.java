@@ -3,7 +3,7 @@ package dev.seedlog.generator;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the values of a definition. Errors name the place. */
+/** Helpers that read values from a JSON message definition. Error messages identify where the invalid value is. */
 final class DefinitionValues {
 
     private DefinitionValues() {

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The objects that the emitters of one message share: the definition, the text and the names. */
+/**
+ * State shared by the emitters that generate one message class: the message definition, the source text being written,
+ * and the naming rules for variables.
+ */
 final class Emission {
 
     static final String BASE = "dev.seedlog.base.";

@@ -1,6 +1,9 @@
 package dev.seedlog.generator;
 
-/** Writes the methods of a response that pass its error codes to the metrics, and that create a plain error. */
+/**
+ * Generates the error-related methods of a response class, which report error codes to the metrics and create a
+ * response that contains only an error.
+ */
 final class ErrorEmitter {
 
     private static final String ERROR_CODE = "errorCode";

@@ -8,20 +8,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One of Seedlog's own tagged fields.
+ * The definition of a protocol extension, which is a tagged field that Seedlog adds to Kafka's messages.
  *
- * @param carriers the structures that may have the field, each with its package below {@code dev.seedlog.wire}
- * @param about the first sentence of its Javadoc
+ * @param carriers the structures that may contain the field, qualified relative to {@code dev.seedlog.wire}
+ * @param about the first sentence of the generated Javadoc
  */
 record ExtensionDefinition(String name, int tag, List<String> carriers, String about, List<Part> parts) {
 
-    /** The name of the structure in an extension's only list. With several, {@code moves} has {@code MoveEntry}. */
+    /**
+     * The name of the element type if an extension has only one list. With several lists, each element type is named
+     * after its list: {@code MoveEntry} for {@code moves}.
+     */
     private static final String ENTRY = "Entry";
 
     /** Far above the tags that Kafka assigns. */
     private static final int FIRST_TAG = 10_000;
 
-    /** A part of the value. Only a list of structures has {@code entryParts}. */
+    /** A component of the extension's value. {@code entryParts} applies only to a list of structures. */
     record Part(String name, FieldType type, List<Part> entryParts) {
     }
 

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes the record of one of Seedlog's tagged fields, with methods that find it in each of its carriers. */
+/**
+ * Generates the Java record for a Seedlog-specific tagged field, including methods that read the field from each
+ * structure that can contain it.
+ */
 final class ExtensionEmitter {
 
     static final String PACKAGE = Emission.WIRE + "extension";

@@ -1,16 +1,16 @@
 package dev.seedlog.generator;
 
 /**
- * A field of a structure.
+ * The parsed definition of one field in a message or a nested structure.
  *
- * @param name as in the definition, beginning with a capital
- * @param type its type
- * @param versions those that have it
- * @param nullable those in which it can be null
- * @param tag how it is tagged
- * @param flexible the versions in which its length has the flexible format
- * @param ignorable whether it may be left out of a version that does not have it
- * @param defaultText its default as in the definition, "" if there is none
+ * @param name the name as written in the definition, starting with a capital letter
+ * @param type the field type
+ * @param versions the versions that include the field
+ * @param nullable the versions in which the field can be null
+ * @param tag the tag number, and the versions in which the field is tagged
+ * @param flexible the versions that encode the field's length in the flexible format
+ * @param ignorable whether the value may be dropped when writing a version that does not include the field
+ * @param defaultText the default value as written in the definition, or "" if there is none
  */
 record FieldDefinition(String name, FieldType type, Versions versions, Versions nullable, Tag tag, Versions flexible,
         boolean ignorable, String defaultText) {

@@ -2,7 +2,7 @@ package dev.seedlog.generator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Reads and checks the definition of one field. */
+/** Parses and validates one field of a message definition. */
 final class FieldParser {
 
     private final String place;

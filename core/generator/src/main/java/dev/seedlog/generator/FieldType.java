@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The type of a field.
+ * The type of a message field.
  *
- * @param array whether it is an array of what follows
+ * @param array whether the field is an array, in which case the other components describe the element type
  * @param primitive null if the type is a structure
  * @param struct the structure's name, null if the type is a primitive
  */

@@ -1,6 +1,6 @@
 package dev.seedlog.generator;
 
-/** The default of a field as Java text, and the test whether a value differs from it. */
+/** Generates Java expressions for a field's default value, and for testing whether a value differs from the default. */
 final class JavaDefaults {
 
     private static final int HEX = 16;

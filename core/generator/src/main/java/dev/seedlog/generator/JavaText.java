@@ -2,7 +2,7 @@ package dev.seedlog.generator;
 
 import java.util.TreeSet;
 
-/** The text of one Java file as it grows: it indents by braces and collects imports. */
+/** Builds the source text of one Java file. Indents lines according to their braces, and collects the imports. */
 final class JavaText {
 
     private static final String INDENT = "    ";
@@ -21,7 +21,7 @@ final class JavaText {
         imports.add(className);
     }
 
-    /** Adds a line; a closing brace at its beginning ends a block, an opening one at its end begins one. */
+    /** Adds a line. A leading closing brace ends a block, and a trailing opening brace starts a block. */
     void line(String text) {
         if (text.startsWith("}")) {
             depth--;
@@ -39,7 +39,7 @@ final class JavaText {
         body.append('\n');
     }
 
-    /** The whole file. */
+    /** Returns the complete source file. */
     String file() {
         StringBuilder file = new StringBuilder("package ").append(packageName).append(";\n\n");
         for (String name : imports) {

@@ -3,15 +3,15 @@ package dev.seedlog.generator;
 import java.util.List;
 
 /**
- * A message with all its structures.
+ * The parsed definition of a message, including its nested structures.
  *
- * @param kind what it is for
- * @param apiKey the API's or the record type's number, -1 if it has none
- * @param versions the stable ones
- * @param flexible the versions of the flexible format (KIP-482)
- * @param listeners which listeners serve it, for requests
- * @param root its own fields
- * @param structs the structures inside it
+ * @param kind what the message is used for
+ * @param apiKey the API key or record type id, or -1 if there is none
+ * @param versions the stable versions
+ * @param flexible the versions that use the flexible format (KIP-482)
+ * @param listeners for a request, the listeners that serve it
+ * @param root the top-level fields
+ * @param structs the nested structures
  */
 record MessageDefinition(MessageKind kind, int apiKey, Versions versions, Versions flexible, List<String> listeners,
         StructDefinition root, List<StructDefinition> structs) {

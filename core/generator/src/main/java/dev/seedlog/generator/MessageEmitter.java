@@ -1,6 +1,6 @@
 package dev.seedlog.generator;
 
-/** Writes the class of a message, with a nested class for each structure inside it. */
+/** Generates the Java class for a message, with a nested class for each nested structure. */
 final class MessageEmitter {
 
     private final Emission emission;

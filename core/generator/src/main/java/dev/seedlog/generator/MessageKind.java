@@ -2,7 +2,7 @@ package dev.seedlog.generator;
 
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of messages. */
+/** What a message definition describes, such as a request, a response or a metadata record. */
 enum MessageKind {
     REQUEST("request"),
     RESPONSE("response"),

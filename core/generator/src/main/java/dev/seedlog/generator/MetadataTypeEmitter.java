@@ -3,7 +3,7 @@ package dev.seedlog.generator;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes the table of metadata records. */
+/** Generates the enum of metadata record types. */
 final class MetadataTypeEmitter {
 
     private final List<MessageDefinition> records;

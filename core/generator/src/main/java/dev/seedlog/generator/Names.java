@@ -2,7 +2,7 @@ package dev.seedlog.generator;
 
 import java.util.Locale;
 
-/** Names of one style from names of another. */
+/** Converts identifiers between naming conventions. */
 final class Names {
 
     private Names() {

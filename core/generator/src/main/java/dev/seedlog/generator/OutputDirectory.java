@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The directory of generated sources. A file is written only if its content changed, because the compiler's
- * incremental build goes by the times of files; what is no longer generated is deleted.
+ * Manages the output directory for generated sources. A file is rewritten only if its content has changed, because
+ * incremental compilation relies on modification times. Files that are no longer generated are deleted.
  */
 final class OutputDirectory {
 

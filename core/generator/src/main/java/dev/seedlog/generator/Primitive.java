@@ -3,7 +3,7 @@ package dev.seedlog.generator;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The types of the protocol that are not structures, and what they are in Java. */
+/** The primitive types of the Kafka protocol, and the corresponding Java types. */
 enum Primitive {
     BOOL("Bool", "boolean", "Boolean", 1),
     INT8("Int8", "byte", "Byte", 1),

@@ -6,7 +6,7 @@ import static dev.seedlog.generator.Emission.quoted;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes the static method that reads a structure. */
+/** Generates the static method that deserializes a message or a nested structure. */
 final class ReadEmitter {
 
     private final Emission emission;
@@ -55,7 +55,7 @@ final class ReadEmitter {
         }
     }
 
-    /** The expression that reads a value; a nullable structure begins with what {@code presence} reads. */
+    /** The expression that reads a value. For a nullable structure, {@code presence} first reads the null marker. */
     private String value(FieldDefinition field, String presence) {
         FieldType type = field.type();
         String path = quoted(struct.pathOf(field));

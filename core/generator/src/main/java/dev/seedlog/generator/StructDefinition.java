@@ -3,12 +3,13 @@ package dev.seedlog.generator;
 import java.util.List;
 
 /**
- * A structure: the message itself or one inside it.
+ * The parsed definition of a structure, which is either the top level of a message or a nested type.
  *
- * @param name its name
- * @param path where it is first used, for instance {@code ProduceRequest.topicData[]}; it begins the names of fields
- * @param possible the versions of the message in which it can occur
- * @param fields its fields in order
+ * @param name the structure's name
+ * @param path where the structure is first used, such as {@code ProduceRequest.topicData[]}; used as the prefix of
+ *     field names
+ * @param possible the message versions in which the structure can occur
+ * @param fields the fields, in order
  */
 record StructDefinition(String name, String path, Versions possible, List<FieldDefinition> fields) {
 

@@ -3,7 +3,7 @@ package dev.seedlog.generator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes what the tables of record types have in common. */
+/** Generates the members that the record type enums have in common. */
 final class TableMembers {
 
     private final JavaText text;

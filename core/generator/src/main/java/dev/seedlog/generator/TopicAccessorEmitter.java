@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Writes {@code topicAccessors()} for requests and responses with exactly one list of topics. A topic is a structure
- * with a topic name and exactly one list of partitions. Kafka's definitions have several names for each of these.
+ * Generates {@code topicAccessors()} for requests and responses with exactly one list of topics. A topic is a structure
+ * with a topic name and exactly one list of partitions. Kafka's definitions name these fields differently from API to
+ * API.
  */
 final class TopicAccessorEmitter {
 

@@ -5,7 +5,7 @@ import static dev.seedlog.generator.Emission.quoted;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes what makes a structure a value: fields, constructor, accessors, equality, text. */
+/** Generates a structure's fields, constructor, accessors, equality methods and {@code toString}. */
 final class ValueEmitter {
 
     private final StructDefinition struct;

@@ -1,10 +1,11 @@
 package dev.seedlog.generator;
 
 /**
- * A range of versions.
+ * An inclusive range of message versions.
  *
- * @param lowest the first
- * @param highest the last, {@link #OPEN} if the range has no end; lower than {@code lowest} if it is empty
+ * @param lowest the first version
+ * @param highest the last version; {@link #OPEN} if the range is unbounded, or less than {@code lowest} if the range is
+ *     empty
  */
 record Versions(int lowest, int highest) {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Generates the classes of all messages, and the tables of APIs and record types. */
+/** The code generator's entry point. Generates all message classes, and the enums of APIs and record types. */
 public final class WireGenerator {
 
     private final OutputDirectory output;

@@ -6,7 +6,7 @@ import static dev.seedlog.generator.Emission.quoted;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes the method that writes a structure. */
+/** Generates the method that serializes a message or a nested structure. */
 final class WriteEmitter {
 
     private final Emission emission;
@@ -54,7 +54,7 @@ final class WriteEmitter {
         }
     }
 
-    /** Where a version lacks the field, losing a value of it would be silent. */
+    /** Generates a check that rejects a value in versions without this field, so that it is not silently lost. */
     private void emitRejection(FieldDefinition field) {
         String present = field.versions().condition(struct.possible());
         if (field.ignorable() || present.equals("true")) {

@@ -1,8 +1,10 @@
 /**
- * Turns Kafka's published message definitions into the immutable Java types of {@code dev.seedlog.wire}, at build time.
+ * Generates the immutable message classes of {@code dev.seedlog.wire} from Kafka's published message definitions at
+ * build time.
  *
- * <p>The parsers read and check the JSON, emitters each write one part of a class, and {@code WireGenerator} is the
- * program. It uses nothing of Seedlog itself, since it runs before core is compiled.
+ * <p>{@code WireGenerator} is the entry point. The parsers read and validate the JSON definitions, and each emitter
+ * generates one part of a class. This package depends on no other Seedlog code, because it runs before the core module
+ * is compiled.
  */
 @NullMarked
 package dev.seedlog.generator;

@@ -12,8 +12,8 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  * Derives the seed of each jqwik property from its name, so that a build never fails at random. jqwik loads this hook
  * as a service.
  *
- * <p>The system property {@value #SEED} replaces the seed. It is {@code random}, or the seed that jqwik has printed for
- * a failure.
+ * <p>To override the seed, set the system property {@value #SEED} to {@code random}, or to the seed that jqwik printed
+ * for a failure.
  */
 public final class FixedSeed implements AroundPropertyHook {
 
@@ -31,7 +31,7 @@ public final class FixedSeed implements AroundPropertyHook {
         if (!seed.equals("random")) {
             attributes.setSeed(seed);
         }
-        // By default, jqwik replays the last failure of this machine.
+        // By default, jqwik replays the last failure recorded on this host.
         attributes.setAfterFailure(AfterFailureMode.RANDOM_SEED);
         return property.execute();
     }

@@ -1,4 +1,4 @@
-/** Makes the jqwik properties of all modules repeatable. Only tests depend on this package. */
+/** Makes the jqwik property-based tests in all modules reproducible. Only tests depend on this package. */
 @NullMarked
 package dev.seedlog.propertyseeds;
 

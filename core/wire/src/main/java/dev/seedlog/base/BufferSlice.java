@@ -5,10 +5,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A range of a buffer, without a copy.
+ * A zero-copy view of a byte range in a buffer.
  *
- * <p>The owner of the buffer decides how long it is valid; a slice of a receive buffer is valid until the end of the
- * turn. Slices with equal bytes are equal.
+ * <p>The buffer's owner determines how long the slice is valid. A slice of a receive buffer is valid until the end of
+ * the current event loop iteration. Two slices are equal if they contain the same bytes.
  */
 public final class BufferSlice {
 
@@ -34,7 +34,7 @@ public final class BufferSlice {
         this.lengthBytes = lengthBytes;
     }
 
-    /** A view of the whole array, which must not change afterwards. */
+    /** A view of the entire array, which must not change afterwards. */
     public static BufferSlice of(byte[] bytes) {
         return new BufferSlice(new UnsafeBuffer(bytes), 0, bytes.length);
     }

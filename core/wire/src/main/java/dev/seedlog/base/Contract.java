@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** States how the result of a method follows from its arguments. NullAway recognizes this annotation by its name. */
+/** Declares how a method's result depends on its arguments. NullAway recognizes this annotation by name. */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)

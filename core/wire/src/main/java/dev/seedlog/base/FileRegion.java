@@ -3,8 +3,8 @@ package dev.seedlog.base;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A reference-counted range of a file, which the kernel sends in a Fetch response without a copy. The file stays open
- * until the last reference is released, even if it is deleted.
+ * A reference-counted byte range of a file, used for zero-copy transfer in Fetch responses. The file stays open until
+ * the last reference is released, even if the file is deleted.
  */
 public interface FileRegion {
 

@@ -4,7 +4,7 @@ package dev.seedlog.base;
  * An address: a host name or a literal IP address, and a TCP port.
  *
  * @param host a name or an address; IPv6 without brackets
- * @param port 0 to 65535; 0 asks a listener for any free port
+ * @param port 0 to 65535; 0 makes a listener bind to any free port
  */
 public record HostPort(String host, int port) {
 

@@ -3,10 +3,10 @@ package dev.seedlog.base;
 import java.util.Locale;
 
 /**
- * Checks internal invariants, also in production. A violated invariant means that code or hardware is wrong, and that
- * acknowledged data would be at risk if the node continued.
+ * Checks internal invariants. The checks are always enabled, including in production. A violation indicates a bug or a
+ * hardware fault, and acknowledged data would be at risk if the node kept running.
  *
- * <p>{@code specs/INVARIANTS.md} explains each id.
+ * <p>{@code specs/INVARIANTS.md} documents each invariant by id.
  */
 public final class Invariant {
 

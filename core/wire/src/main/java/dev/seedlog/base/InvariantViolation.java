@@ -1,6 +1,6 @@
 package dev.seedlog.base;
 
-/** An internal invariant is violated. The node stops. */
+/** Thrown when an internal invariant is violated. This exception stops the node. */
 public final class InvariantViolation extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a field that is set after the constructor, but before its first read. NullAway does not check that order. It
- * does check that no code assigns null.
+ * Marks a field that is initialized after construction but before it is first read. NullAway does not verify that
+ * order, but does verify that null is never assigned to the field.
  *
- * <p>A field that is compared with null, or that becomes null again, is nullable instead.
+ * <p>If a field is compared with null or reset to null, declare it nullable instead.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

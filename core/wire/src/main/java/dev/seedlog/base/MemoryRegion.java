@@ -3,9 +3,9 @@ package dev.seedlog.base;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Record batches in memory, in the place of a file region. A message refers to them without a copy.
+ * Presents in-memory record batches as a file region, so that a message can reference them without copying.
  *
- * @param bytes bytes that never change
+ * @param bytes the record batches, which must never be modified
  */
 public record MemoryRegion(BufferSlice bytes) implements FileRegion {
     @Override

@@ -1,6 +1,6 @@
 package dev.seedlog.base;
 
-/** Durations in nanoseconds, the unit of every deadline. */
+/** Converts durations to and from nanoseconds, the unit used for all deadlines. */
 public final class Nanos {
 
     private static final long PER_MILLI = 1_000_000;

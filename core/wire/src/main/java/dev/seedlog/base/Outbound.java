@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A message to send: a sequence of byte ranges and file regions. It is reusable, to avoid allocations. */
+/** A message to send: a sequence of byte ranges and file regions. Instances are reusable to avoid allocations. */
 public final class Outbound {
 
     private static final int INITIAL_PARTS = 8;

@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Logs events that clients or retries can repeat without end. The same event is logged at most once a minute, with the
- * number of repetitions, and at most {@link #MAX_LINES} different ones.
+ * Rate-limits the logging of events that clients or retries can trigger indefinitely. Each distinct event is logged at
+ * most once per minute, and its repeat count is logged later. At most {@link #MAX_LINES} distinct events are logged per
+ * minute.
  */
 public final class RepeatedEvents {
 

@@ -3,7 +3,7 @@ package dev.seedlog.base;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the name that a user probably meant with a mistyped one, for "did you mean" in error messages. */
+/** Finds the closest match for a misspelled name, for "did you mean" hints in error messages. */
 public final class Spelling {
 
     private static final int MAX_EDITS = 3;

@@ -1,8 +1,9 @@
 package dev.seedlog.base;
 
 /**
- * Limits a rate. Tokens beyond it are owed until enough time has passed. Unused tokens are saved for a while. So over
- * any time, no more is taken than the rate allows in it and in the time of saving, plus one request.
+ * A token bucket rate limiter. Taking more tokens than are available puts the bucket in debt, which is repaid over
+ * time. Unused tokens accumulate for a limited burst window. If callers wait for the debt to be repaid, they take at
+ * most {@code rate * (interval + burst window)} tokens in any interval, plus one request.
  */
 public final class TokenBucket {
 

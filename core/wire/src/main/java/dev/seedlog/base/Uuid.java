@@ -3,7 +3,7 @@ package dev.seedlog.base;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A 128-bit id, as Kafka uses it for topics, clusters, directories and incarnations.
+ * A 128-bit id of the kind that Kafka uses for topics, clusters, log directories and broker incarnations.
  *
  * <p>Its text form is URL-safe base64 without padding, with 22 characters. New ids come from a
  * {@code RandomSource}, so that simulated runs are deterministic.

@@ -1,4 +1,7 @@
-/** Identifiers, byte ranges, invariants and limits. This package uses no other package of the project. */
+/**
+ * Basic types for identifiers, byte ranges, invariant checks and rate limits. This package depends on no other Seedlog
+ * package.
+ */
 @NullMarked
 package dev.seedlog.base;
 

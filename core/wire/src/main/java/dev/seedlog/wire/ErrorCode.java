@@ -1,6 +1,6 @@
 package dev.seedlog.wire;
 
-/** The error codes of the protocol, with Kafka's numbers and names. */
+/** The Kafka protocol error codes, with the same numbers and names as in Kafka. */
 public enum ErrorCode {
 
     /** The server failed in a way that it did not expect. */
@@ -227,7 +227,7 @@ public enum ErrorCode {
     NEW_LEADER_ELECTED(108, false, "The partition was changed and has a new leader."),
     /** The offset is in tiered storage only. */
     OFFSET_MOVED_TO_TIERED_STORAGE(109, false, "The offset is in tiered storage only."),
-    /** The member's epoch is an old one: give up all partitions and join again. */
+    /** The member epoch is stale. The member must release all its partitions and rejoin. */
     FENCED_MEMBER_EPOCH(110, false, "The member's epoch is an old one: give up all partitions and join again."),
     /** Another member still holds the instance id. */
     UNRELEASED_INSTANCE_ID(111, false, "Another member still holds the instance id."),

@@ -9,8 +9,8 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable list without null elements, backed by an array that is not shared. {@link List#copyOf} would copy the
- * array of each list that is read.
+ * An immutable list without null elements, backed by an array that is not shared. Avoids the array copy that
+ * {@link List#copyOf} would make for every deserialized list.
  */
 public final class FixedList<T> extends AbstractList<T> implements RandomAccess {
 
@@ -59,7 +59,7 @@ public final class FixedList<T> extends AbstractList<T> implements RandomAccess 
         return elements.length;
     }
 
-    /** Fills a list of known size without further allocations. */
+    /** Builds a list of known size without additional allocations. */
     public static final class Filler<T> {
 
         private final Object[] elements;
@@ -81,7 +81,7 @@ public final class FixedList<T> extends AbstractList<T> implements RandomAccess 
         }
     }
 
-    /** Fills a list of unknown size. Null stands for an empty one. */
+    /** Builds a list whose size is not known in advance. A null builder represents an empty list. */
     public static final class Growing<T> {
 
         private static final int INITIAL_ELEMENTS = 4;

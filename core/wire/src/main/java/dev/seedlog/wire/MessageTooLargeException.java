@@ -1,6 +1,6 @@
 package dev.seedlog.wire;
 
-/** A valid message exceeds the memory that its {@link WireWriter} may use. */
+/** Thrown when an otherwise valid message exceeds the memory limit of its {@link WireWriter}. */
 public final class MessageTooLargeException extends WireEncodingException {
 
     private static final long serialVersionUID = 1L;

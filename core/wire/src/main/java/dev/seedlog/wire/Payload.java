@@ -26,7 +26,7 @@ public sealed interface Payload {
     /**
      * Records in memory.
      *
-     * @param slice a view that is valid as long as its buffer
+     * @param slice a view that is valid only as long as the underlying buffer is valid
      */
     record Bytes(BufferSlice slice) implements Payload {
         @Override
@@ -36,9 +36,9 @@ public sealed interface Payload {
     }
 
     /**
-     * Records in a file. Only the same region is equal.
+     * Records in a file. Two instances are equal only if they refer to the same region object.
      *
-     * @param region one reference to the region, which the sender of the message takes over
+     * @param region one reference to the region; ownership passes to the sender of the message
      */
     record Region(FileRegion region) implements Payload {
         @Override

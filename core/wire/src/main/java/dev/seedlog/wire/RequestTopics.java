@@ -4,8 +4,8 @@ import dev.seedlog.base.Uuid;
 import java.util.List;
 
 /**
- * Accesses the topics and partitions of a request, whatever its definition calls them. Generated requests with one list
- * of topics return theirs from {@code topicAccessors()}.
+ * Provides uniform access to a request's topics and partitions, whose field names differ from API to API. Generated
+ * request classes with a single topic list return an implementation from {@code topicAccessors()}.
  *
  * @param <Q> the request's type
  * @param <T> a topic in the request

@@ -3,8 +3,8 @@ package dev.seedlog.wire;
 import java.util.List;
 
 /**
- * Accesses the topics and partitions of a response, whatever its definition calls them. Generated responses with one
- * list of topics return theirs from {@code topicAccessors()}.
+ * Provides uniform access to a response's topics and partitions, whose field names differ from API to API. Generated
+ * response classes with a single topic list return an implementation from {@code topicAccessors()}.
  *
  * @param <A> the response's type
  * @param <T> a topic in the response

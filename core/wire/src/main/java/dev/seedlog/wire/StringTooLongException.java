@@ -1,6 +1,6 @@
 package dev.seedlog.wire;
 
-/** A string has more than the 32,767 bytes that the protocol allows. */
+/** Thrown when a string exceeds the protocol limit of 32,767 bytes. */
 public final class StringTooLongException extends WireEncodingException {
 
     private static final long serialVersionUID = 1L;

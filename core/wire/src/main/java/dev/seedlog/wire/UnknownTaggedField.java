@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tagged field (KIP-482) without a definition. It has a copy of its bytes, so that messages can outlive the receive
- * buffer.
+ * A tagged field (KIP-482) that the message definition does not declare. The field's bytes are copied, so that the
+ * message can outlive the receive buffer.
  */
 public final class UnknownTaggedField {
 

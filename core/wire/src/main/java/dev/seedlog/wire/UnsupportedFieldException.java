@@ -1,6 +1,6 @@
 package dev.seedlog.wire;
 
-/** A field is set that does not exist in the requested version and is not ignorable. */
+/** Thrown when a non-ignorable field is set but does not exist in the message version being written. */
 public final class UnsupportedFieldException extends WireEncodingException {
 
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package dev.seedlog.wire;
 
-/** A message does not have the requested version, or not as a stable one. */
+/** Thrown when the requested message version does not exist or is not stable. */
 public final class UnsupportedVersionException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package dev.seedlog.wire;
 
-/** A message of this node cannot be encoded. The error message contains the field. */
+/** Thrown when this node cannot encode a message. The error message names the offending field. */
 public class WireEncodingException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

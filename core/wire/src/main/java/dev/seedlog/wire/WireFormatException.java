@@ -1,6 +1,6 @@
 package dev.seedlog.wire;
 
-/** A received message is malformed. The error message contains the field and the position in the frame. */
+/** Thrown when a received message is malformed. The error message names the field and the position in the frame. */
 public final class WireFormatException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -4,8 +4,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A message of the protocol, or a structure in one. It is immutable. Its {@code bytes} and {@code records} fields are
- * only valid as long as the buffer from which the message was read.
+ * An immutable Kafka protocol message, or a structure nested in a message. Fields of type {@code bytes} and
+ * {@code records} are views of the buffer that the message was read from, and are valid only while that buffer is
+ * valid.
  */
 public interface WireMessage {
 

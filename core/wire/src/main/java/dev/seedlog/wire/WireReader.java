@@ -12,9 +12,9 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the protocol's types from a buffer. Each length and count is checked against the remaining bytes before memory
- * is allocated, so a frame never takes more memory than in proportion to its size. The factor can exceed 100, so the
- * reader also estimates that memory, and can limit it.
+ * Reads Kafka protocol types from a buffer. Every length and count is checked against the remaining bytes before memory
+ * is allocated, so memory use is at most proportional to the frame size. A frame can still need more than 100 times its
+ * size, so the reader also estimates memory use and can enforce a limit.
  *
  * <p>Every method throws {@link WireFormatException} with the field's name if the bytes are invalid. Numbers are
  * big-endian. In {@code flexible} versions (KIP-482), lengths are varints of length + 1, and 0 means null.

@@ -16,8 +16,8 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the protocol's types to a buffer, or only computes their size. File regions are not copied: {@link #addTo}
- * adds them to the outgoing message at their positions.
+ * Writes Kafka protocol types to a buffer, or computes their encoded size without writing. File regions are not copied:
+ * {@link #addTo} inserts them into the outgoing message at the correct positions.
  *
  * <p>Every method throws {@link WireEncodingException} with the field's name if the value cannot be encoded. A reused
  * writer does not allocate.
@@ -344,7 +344,7 @@ public final class WireWriter {
     }
 
     /**
-     * Begins a tagged field (KIP-482).
+     * Starts a tagged field (KIP-482).
      *
      * @return the argument for {@link #endTag}
      */

@@ -1,12 +1,14 @@
 /**
- * The encoding of the protocol's messages.
+ * Serialization of Kafka protocol messages.
  *
- * <p>The messages are generated at build time from Kafka's published definitions, see {@code specs/protocol/README.md}:
- * requests, responses, headers and control records in {@code message}, the records of {@code __cluster_metadata} in
- * {@code metadata}, those of the coordinators' topics in {@code coordinator}, and file formats in {@code storage}.
+ * <p>The message classes are generated at build time from Kafka's published definitions (see
+ * {@code specs/protocol/README.md}). The {@code message} subpackage contains requests, responses, headers and control
+ * records; {@code metadata} contains the {@code __cluster_metadata} records; {@code coordinator} contains the
+ * coordinator records; and {@code storage} contains file formats.
  *
- * <p>Code for many APIs reaches topics and partitions through {@link dev.seedlog.wire.RequestTopics} and
- * {@link dev.seedlog.wire.ResponseTopics}. A response with a top-level error code has a factory {@code ofError}.
+ * <p>Code that is shared by several APIs accesses topics and partitions through {@link dev.seedlog.wire.RequestTopics}
+ * and {@link dev.seedlog.wire.ResponseTopics}. A response with a top-level error code has the factory method
+ * {@code ofError}.
  */
 @NullMarked
 package dev.seedlog.wire;

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of one of Seedlog's tagged fields. It travels among the unknown fields of its carrier, so the generated
- * messages stay exactly Kafka's.
+ * The value of a Seedlog-specific tagged field. The value is stored among the unknown tagged fields of the enclosing
+ * structure, so the generated message classes match Kafka's definitions exactly.
  *
  * <pre>
  * partition.unknownTaggedFields(Extension.fields(new GapsField(42)));   // the leader

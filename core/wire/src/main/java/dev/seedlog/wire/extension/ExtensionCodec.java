@@ -14,7 +14,10 @@ import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The code that the generated extensions share. The last text, bytes or list of a value end with its field. */
+/**
+ * Serialization helpers shared by the generated classes for Seedlog's tagged fields. If a value ends with a string,
+ * byte array or list, that component has no length prefix and extends to the end of the tagged field.
+ */
 final class ExtensionCodec {
 
     private ExtensionCodec() {

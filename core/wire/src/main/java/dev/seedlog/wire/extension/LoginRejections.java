@@ -6,7 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Converts between a {@link RejectedLoginsField} and the reasons by address. */
+/**
+ * Encodes and decodes {@link RejectedLoginsField}, which lists each address where a broker failed to authenticate,
+ * together with the reason.
+ */
 public final class LoginRejections {
 
     private LoginRejections() {
@@ -19,7 +22,7 @@ public final class LoginRejections {
                 .collect(Collectors.joining("\n")));
     }
 
-    /** The reasons in a response; empty if it lacks the field. */
+    /** The authentication failure reasons in a response, by address; empty if the field is absent. */
     public static SortedMap<String, String> in(DescribeLogDirsResponse response) {
         SortedMap<String, String> reasons = new TreeMap<>();
         RejectedLoginsField field = RejectedLoginsField.in(response);

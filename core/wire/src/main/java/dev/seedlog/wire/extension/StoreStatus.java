@@ -6,12 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A broker's view of its object store, which a {@link StoreStatusField} carries.
+ * The object store's status as seen by one broker. Transmitted in a {@link StoreStatusField}.
  *
- * @param url empty if the broker has no store
- * @param problem the reason why the broker cannot write to the store; otherwise empty
- * @param adoptionCode the value of {@code seedlog.remote.storage.adopt} that ends the problem; otherwise empty
- * @param partitionProblems the problems of the first failing partitions, each after its name and a colon
+ * @param url the object store URL; empty if the broker has no object store
+ * @param problem why the broker cannot write to the object store; empty if it can
+ * @param adoptionCode the value of {@code seedlog.remote.storage.adopt} that resolves the problem; empty if there is
+ *     none
+ * @param partitionProblems the errors of the first few failing partitions, each prefixed with the partition name and a
+ *     colon
  */
 public record StoreStatus(String url, String problem, String adoptionCode, int failingPartitions,
         List<String> partitionProblems) {
