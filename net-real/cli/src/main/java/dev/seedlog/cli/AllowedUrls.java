@@ -12,8 +12,8 @@ import java.net.URI;
 import java.util.Arrays;
 
 /**
- * Checks the addresses that a node reads for OAUTHBEARER. As in Kafka, the person who starts the process must allow
- * each, so that a changed configuration cannot make the node read other files or addresses.
+ * Checks a node's OAUTHBEARER URLs against an allowlist. As in Kafka, whoever starts the process must allow each URL,
+ * so that a configuration change cannot make the node read arbitrary files or URLs.
  */
 final class AllowedUrls {
 
@@ -23,7 +23,7 @@ final class AllowedUrls {
     }
 
     /**
-     * Checks all listeners, and the logins to other nodes.
+     * Checks all listeners, and the settings for authenticating to other nodes.
      *
      * @throws ConfigException if an address is not allowed, or is a file that cannot be read
      */

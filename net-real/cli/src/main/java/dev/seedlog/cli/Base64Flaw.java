@@ -5,9 +5,9 @@ import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some versions of the JDK corrupt memory when they decode hostile Base64 (CVE-2026-114938), which clients can send
- * before they have logged in. The launcher avoids the flaw with an option of the JVM. A node that was started without
- * it warns.
+ * Detects whether the JVM is vulnerable to CVE-2026-114938. Affected JDK versions corrupt memory when they decode
+ * malicious Base64, which clients can send before authenticating. The launcher script avoids the vulnerability with a
+ * JVM option. A vulnerable node that was started without that option prints a warning.
  */
 final class Base64Flaw {
 

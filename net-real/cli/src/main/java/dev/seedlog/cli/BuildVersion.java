@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version and commit of the build, from a resource that the build writes. */
+/** Provides the version and commit hash, which are read from a resource generated at build time. */
 public final class BuildVersion implements IVersionProvider {
 
     private static final String RESOURCE = "version.properties";

@@ -8,7 +8,7 @@ import dev.seedlog.real.RealNodeOptions;
 import dev.seedlog.record.CodecInstances;
 import java.util.concurrent.CountDownLatch;
 
-/** Runs a {@link ClassWarmUp} against a node, then stops the node. */
+/** Runs the {@link ClassWarmUp} client against a node to trigger class loading, then stops the node. */
 final class ClassWarmUpRun implements NodeListener {
 
     private final CountDownLatch over = new CountDownLatch(1);

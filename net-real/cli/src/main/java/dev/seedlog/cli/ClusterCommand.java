@@ -99,7 +99,7 @@ public final class ClusterCommand implements Callable<Integer> {
         }
     }
 
-    /** With other voters than before, some of the nodes could elect a leader that lacks the cluster's metadata. */
+    /** If the voter set changed, some of the nodes could elect a leader that is missing the cluster's metadata. */
     private void requireSameSize() throws IOException {
         int before = LocalCluster.sizeIn(folder);
         if (before != 0 && before != nodes) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Prints the events of the nodes of {@code seedlog cluster}, and the next commands to type once all nodes serve. */
+/** Prints node events for {@code seedlog cluster}, and suggests commands to try once all nodes are ready. */
 final class ClusterGreeting implements LocalCluster.Listener {
 
     private final PrintWriter out;

@@ -10,12 +10,12 @@ import java.net.ServerSocket;
 import java.util.List;
 
 /**
- * The ports of a local cluster. Each kind of listener has a range of ports, one for each node.
+ * The ports of a local cluster. Each listener type uses a port range with one port per node.
  *
  * @param nodes the number of nodes, which are numbered from 1
- * @param firstClient the first node's port for clients
- * @param firstController the first node's port for controllers
- * @param detour the difference between the bound and the advertised ports, for proxies; otherwise 0
+ * @param firstClient the first node's client port
+ * @param firstController the first node's controller port
+ * @param detour the offset from a bound port to its advertised port when traffic goes through proxies; otherwise 0
  */
 public record ClusterPorts(int nodes, int firstClient, int firstController, int detour) {
 
@@ -116,9 +116,9 @@ public record ClusterPorts(int nodes, int firstClient, int firstController, int 
     }
 
     /**
-     * The ports of one kind of listener.
+     * The port range for one listener type.
      *
-     * @param purpose those who connect, such as {@code clients}
+     * @param purpose who connects to these ports, such as {@code clients}
      * @param option the option that sets the first port
      * @param first the port of the first node
      */

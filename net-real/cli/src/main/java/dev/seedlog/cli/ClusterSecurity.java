@@ -11,9 +11,9 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * The certificates, users and settings of a protected local cluster. All connections use TLS, and clients and nodes log
- * in with passwords. Nodes also need the common certificate. They use PLAIN, because SCRAM needs a credential in the
- * metadata, which a cluster that first ran without security lacks.
+ * Generates the certificates, users and settings for a secure local cluster. All connections use TLS, and both clients
+ * and nodes authenticate with passwords. Nodes must also present a shared certificate. Nodes use SASL/PLAIN because
+ * SCRAM requires a credential in the cluster metadata, which is missing if the cluster first ran without security.
  */
 final class ClusterSecurity {
 
@@ -42,7 +42,7 @@ final class ClusterSecurity {
         return security;
     }
 
-    /** Hides a directory from other users of this machine. */
+    /** Makes a directory inaccessible to other users on this host. */
     static void makePrivate(Path directory) throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
     }
@@ -113,7 +113,7 @@ final class ClusterSecurity {
         return directory.resolve("authority.pem");
     }
 
-    /** The configuration of a client that logs in as this user: admin or alice. */
+    /** The configuration of a client that authenticates as this user: admin or alice. */
     Path clientProperties(String user) {
         return directory.resolve(user + ".properties");
     }

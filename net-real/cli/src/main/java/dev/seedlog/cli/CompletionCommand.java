@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints the script with which a shell completes all commands. */
+/** Prints the shell completion script for all commands. */
 @Command(name = "completion", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         description = {"Prints the script with which bash or zsh completes commands.", "",
             "Put the line for your shell into ~/.bashrc, or after compinit into ~/.zshrc."})

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces references to secrets in configuration values, such as {@code ${file:/run/secrets/tls.properties:password}},
- * by the providers that {@code config.providers} names (KIP-297). Kafka's three providers are available under the names
- * of their classes.
+ * Resolves secret references in configuration values, such as {@code ${file:/run/secrets/tls.properties:password}},
+ * using the providers listed in {@code config.providers} (KIP-297). Kafka's three built-in providers are available
+ * under their Kafka class names.
  */
 public final class ConfigProviders {
 

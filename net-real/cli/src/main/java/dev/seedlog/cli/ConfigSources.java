@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The configuration of a node from all sources.
  *
  * @param entries in ascending precedence: file or built-in defaults, environment, command line
- * @param warnings ignored settings
+ * @param warnings warnings about ignored settings
  */
 record ConfigSources(List<ConfigEntry> entries, List<String> warnings) {
 

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Prepares the log directories of a node. The default one and that of {@code --dir} are created. Directories in a
- * configuration must exist unless a new node is formatted: if a disk is not mounted, an empty directory in its place
- * would look like a new node.
+ * Prepares a node's log directories. The default directory and the {@code --dir} directory are created if necessary.
+ * Directories listed in the configuration must already exist, unless a new node is being formatted. Otherwise, an
+ * unmounted disk would be replaced by an empty directory, and the node would appear to be new.
  */
 final class DataDirectories {
 

@@ -1,6 +1,6 @@
 package dev.seedlog.cli;
 
-/** The exit status of all commands. */
+/** The exit codes shared by all commands. */
 public final class ExitStatus {
 
     /** Success. */

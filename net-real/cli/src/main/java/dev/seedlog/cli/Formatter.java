@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Formats log directories on this machine. */
+/** Formats log directories on this host. */
 final class Formatter {
 
     private Formatter() {

@@ -13,7 +13,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Gives up the damaged records of a replica that no other replica can repair. */
+/**
+ * Implements {@code seedlog give-up}, which discards corrupt records that cannot be repaired from any other replica.
+ * The corrupt bytes are quarantined, leaving a gap in the log.
+ */
 @Command(name = "give-up", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Gives up damaged records that no replica can repair.", "",
             "This command shows the damaged batches of a partition on this broker. With --execute, it sets their bytes"

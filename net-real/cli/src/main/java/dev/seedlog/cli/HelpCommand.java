@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints the help of a command at any depth, which picocli's own help command cannot. */
+/** Prints help for a subcommand at any nesting depth, which picocli's built-in help command cannot do. */
 @Command(name = "help", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class,
         description = "Describes a command, as its option --help does.")
 @Examples("seedlog help topic create")

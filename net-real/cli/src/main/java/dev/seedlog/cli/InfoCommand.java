@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Shows the directories of a node, in the layout of {@code kafka-storage info}, which scripts read. */
+/** Describes a node's directories. The output format matches {@code kafka-storage info}, because scripts parse it. */
 @Command(name = "info", mixinStandardHelpOptions = true, versionProvider = BuildVersion.class, sortOptions = false,
         description = {"Shows whether the directories of a node are formatted, and for which cluster.", "",
             "It changes nothing, and the node may be running.", ""},

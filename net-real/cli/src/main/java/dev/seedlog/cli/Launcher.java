@@ -4,7 +4,9 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What {@code bin/seedlog} passes on about its caller, because a JVM cannot find it out. */
+/**
+ * Details of how the user invoked {@code bin/seedlog}. The script passes them in because the JVM cannot detect them.
+ */
 public final class Launcher {
 
     private static final String NAME = "seedlog";

@@ -33,12 +33,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of local processes. Each node is a broker and voter. Its folder has its configuration, data and log, so it
- * can also be started by hand.
+ * A cluster of local processes in which each node is both a broker and a voter. Each node has a directory with its
+ * configuration, data and log output, so the node can also be started manually.
  */
 public final class LocalCluster implements AutoCloseable {
 
-    /** Callbacks for the nodes, from any thread. */
+    /** Receives node lifecycle events. May be called from any thread. */
     public interface Listener {
 
         /** A node is ready for clients. */
@@ -134,7 +134,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** The credentials with which the brokers of a new cluster log in to each other, if overrides select SCRAM. */
+    /** The inter-broker authentication credentials for a new cluster, if the overrides select SCRAM. */
     private static List<MetadataRecord> credentials(NodeConfig node) {
         NodeLogin login = node.sasl().brokerLogin();
         if (login == null || !login.mechanism().isScram() || Formatter.isFormatted(node)) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands with which a user can try a local cluster. They are indented, and work as they are printed. */
+/** Builds example commands for trying out a local cluster. The commands are indented and can be run as printed. */
 final class NextSteps {
 
     /** The address that client commands use by default. */

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the configuration of a node as a start does, but collects all problems. Then it checks the directories. */
+/**
+ * Validates a node's configuration and then its directories, for {@code seedlog migrate check}. The configuration is
+ * read in the same way as at startup, except that all problems are collected.
+ */
 public final class NodeInspection {
 
     private final MoveFindings findings;

@@ -23,8 +23,8 @@ public record NodeJvm(Class<?> main, List<String> options, String classPath) {
     }
 
     /**
-     * The settings of this process, with another main class. The nodes share one machine, so each gets a small heap
-     * unless the options have a size.
+     * The settings of this process, with another main class. The nodes share one host, so each gets a small heap unless
+     * the options specify a heap size.
      */
     public static NodeJvm ofThisProcess(Class<?> main) {
         List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();

@@ -11,7 +11,7 @@ import dev.seedlog.real.RealNode;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a node by JMX and, if a port is configured, over HTTP. */
+/** Exposes a node's metrics through JMX and, if a port is configured, over HTTP. */
 final class NodeMonitor {
 
     private NodeMonitor() {

@@ -16,7 +16,7 @@ final class OfflineTool {
 
     private static final long TIMEOUT_MS = 600_000;
 
-    /** The work of a command. */
+    /** The body of an offline command. */
     interface Work {
 
         /** Does it. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Turns {@code --port} into settings. It moves the first listener that is not for controllers. */
+/** Translates {@code --port} into settings that change the port of the first non-controller listener. */
 final class PortOverride {
 
     private static final String SOURCE = "--port";

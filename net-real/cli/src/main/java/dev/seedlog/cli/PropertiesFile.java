@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Properties files in the encoding that Kafka and its tools read: ISO 8859-1 with escapes for other characters. A file
- * in UTF-8 is read in this way too, so that a name or a password means the same here as in Kafka.
+ * Reads and writes properties files in the encoding that Kafka and its tools use: ISO 8859-1, with escapes for other
+ * characters. UTF-8 files are also decoded as ISO 8859-1, so that names and passwords have the same values as in Kafka.
  */
 public final class PropertiesFile {
 

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a node with sockets and files. */
+/** Runs a node on real sockets and files. */
 final class RealNodeRunner implements NodeRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(RealNodeRunner.class);
@@ -86,7 +86,7 @@ final class RealNodeRunner implements NodeRunner {
         }
     }
 
-    /** Prints when the node is ready or why it has failed, and waits for its end. */
+    /** Reports that the node is ready or why it failed, and waits for the node to terminate. */
     private final class Ending implements NodeListener {
         private final boolean stopWhenReady;
         private final CountDownLatch ended = new CountDownLatch(1);

@@ -4,7 +4,7 @@ import dev.seedlog.base.config.ConfigDefinition;
 import dev.seedlog.base.config.ConfigKey;
 import java.util.Iterator;
 
-/** The settings of a node that have an effect, as {@code KEY=}. Shells complete {@code --override} with them. */
+/** Shell completion candidates for {@code --override}: every node setting that has an effect, as {@code KEY=}. */
 public final class SettingNames implements Iterable<String> {
 
     @Override

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options for a node's configuration, with those that only {@code start} has. */
+/** Extends the node configuration options with the options specific to {@code seedlog start}. */
 final class StartOptions extends NodeOptions {
 
     @Parameters(paramLabel = "FILE", arity = "0..1",

@@ -15,8 +15,8 @@ import javax.security.auth.login.Configuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JAAS file of this process. The JDK reads it, as it does for Kafka: once, and only if a listener needs it.
- * References to system properties such as {@code ${name}} are replaced.
+ * The JAAS configuration file for this process. As in Kafka, the JDK reads the file once, and only if a listener needs
+ * it. System property references such as {@code ${name}} are expanded.
  */
 final class SystemJaasFile implements JaasFile {
 

@@ -10,7 +10,10 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
-/** The levels of packages and loggers. A logger without a level has that of the closest package, or else the root's. */
+/**
+ * The log levels configured for packages and loggers. A logger without an explicit level inherits the level of the
+ * closest enclosing package, or else the root level.
+ */
 final class LevelTable {
 
     /** Above all levels, for {@code off}. */

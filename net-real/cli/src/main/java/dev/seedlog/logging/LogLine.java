@@ -8,7 +8,7 @@ import java.time.ZonedDateTime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
-/** Formats a log line: UTC time with milliseconds, level, node, logger, message, and perhaps a stack trace. */
+/** Formats a log line: UTC time with milliseconds, level, node, logger, message, and an optional stack trace. */
 final class LogLine {
 
     private static final int NANOS_PER_MILLI = 1_000_000;

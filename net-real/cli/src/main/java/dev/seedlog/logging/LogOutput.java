@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * The output of the log. The level comes from {@code -Dseedlog.log.level}, then from the environment variable {@code
- * SEEDLOG_LOG_LEVEL}, and is {@code info} by default. The format comes from {@code -Dseedlog.log.format} or {@code
- * SEEDLOG_LOG_FORMAT}: {@code text} by default, or {@code json} for one JSON object a line.
+ * Writes the process's log output. The level comes from {@code -Dseedlog.log.level}, then from the environment variable
+ * {@code SEEDLOG_LOG_LEVEL}, and is {@code info} by default. The format comes from {@code -Dseedlog.log.format} or
+ * {@code SEEDLOG_LOG_FORMAT}: {@code text} by default, or {@code json} for one JSON object per line.
  */
 public final class LogOutput {
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The levels of the loggers of this process. */
+/** Reads and changes the log levels in this process. */
 public final class ProcessLogLevels implements LogLevels {
 
     @Override

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Suppresses equal lines for a minute and counts them, so that a loop of errors does not fill the disk. */
+/** Suppresses and counts duplicate log lines for one minute, so that a recurring error cannot fill the disk. */
 final class RepeatedLines {
 
     private static final long INTERVAL_MILLIS = 60_000;

@@ -6,7 +6,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** A logger for the current {@link LogOutput}. */
+/** An SLF4J logger that writes to the current {@link LogOutput}. */
 final class StderrLogger extends LegacyAbstractLogger {
 
     private static final long serialVersionUID = 1L;

@@ -3,8 +3,8 @@ package dev.seedlog.logging;
 import org.slf4j.event.Level;
 
 /**
- * The time and node in the log lines of a thread, for simulated runs. A test can also collect the lines from level INFO
- * on, whether they are printed or not.
+ * Supplies the timestamp and node name for a thread's log lines during a simulation. Tests can also use this interface
+ * to collect lines at INFO level and above, whether or not they are printed.
  */
 public interface ThreadLog {
 

@@ -1,4 +1,4 @@
-/** Logging to standard error with SLF4J, without a logging library that would slow down the start. */
+/** A minimal SLF4J backend that logs to standard error. A full logging library would slow down startup. */
 @NullMarked
 package dev.seedlog.logging;
 

@@ -21,7 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options that name ACLs: to create them, or as a filter in which a missing option matches everything. */
+/**
+ * Command line options that specify either ACLs to create or an ACL filter. In a filter, an omitted option matches
+ * everything.
+ */
 final class AclOptions {
 
     static final String USER_PREFIX = "User:";

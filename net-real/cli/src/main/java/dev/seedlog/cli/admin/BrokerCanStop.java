@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows what the stop of a node would cost, and waits until that is as little as it can be. */
+/**
+ * Reports how stopping a node would affect partition and quorum availability. Optionally waits for lagging replicas and
+ * voters to catch up, so that only the unavoidable impact remains.
+ */
 @Command(name = "can-stop", description = {"Shows what the stop of a broker or controller would cost.",
     "A stop can take partitions offline or below min.insync.replicas, and the quorum's majority. The node must wait"
             + " if other replicas or voters lag. A cost that each stop has, such as that of a topic with one replica,"

@@ -5,7 +5,7 @@ import dev.seedlog.cli.balance.BrokerMaintenance;
 import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** The commands for one node of a running cluster. */
+/** The commands that operate on a single node in a running cluster. */
 @Command(name = "broker", description = "Prepares the stop or the removal of a node.",
         subcommands = {BrokerCanStop.class, BrokerMaintenance.class, BrokerDecommission.class})
 public final class BrokerCommand extends CommandGroup {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The addresses of brokers, for requests that only one broker can respond to. */
+/** Looks up broker addresses, for requests that must be sent to a specific broker. */
 final class Brokers {
 
     private Brokers() {

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The state of brokers, quorum and partitions at one time, and what is wrong with them. */
+/** A snapshot of the state of the brokers, quorum and partitions, including any health problems. */
 public final class ClusterStatus {
 
     /** A node that has not responded or fetched for this long counts as unreachable. An election is shorter. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A command about the configurations of the one resource that its options name. */
+/** Base class for commands that read or change the configuration of a single resource, selected by options. */
 abstract class ConfigSubcommand extends ClientCommand {
 
     @Option(names = {"-t", "--topic"}, paramLabel = "NAME", description = "A topic.")

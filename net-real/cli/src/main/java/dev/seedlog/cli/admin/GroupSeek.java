@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves the committed offsets of a group, or the start offsets of a share group. */
+/** Resets the committed offsets of a group, or the start offsets of a share group. */
 @Command(name = "seek", description = {"Moves the offsets of a group, so that it reads records again or skips them.",
     "The command shows the new offsets, and commits them only with --execute. The group must have no members.",
     "A share group forgets which records it has delivered and finished in these partitions."})

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The end offsets of partitions, as far as their leaders respond. Each leader gets one request. */
+/** Fetches partition end offsets with one request per leader. An offset is unknown if the leader does not respond. */
 final class ListedEndOffsets {
 
     private final ClientSession session;

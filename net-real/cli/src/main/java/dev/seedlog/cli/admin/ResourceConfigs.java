@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The configurations of one topic, group or broker, or of the cluster, as they were when the command began. */
+/** The configuration of a topic, group, broker or the cluster, as fetched when the command started. */
 final class ResourceConfigs {
 
     private static final Cell HIDDEN = new Cell("(hidden)", null);

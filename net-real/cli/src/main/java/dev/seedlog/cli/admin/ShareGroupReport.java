@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The partitions of a share group, as {@code group describe} shows them.
  *
- * @param totalLag null if a lag could not be fetched, or if the group has begun to read no partition
+ * @param totalLag null if a lag could not be fetched, or if the group has not started reading any partition
  * @param failures the reasons for values that are missing
  */
 record ShareGroupReport(Table partitions, ListedEndOffsets ends, @Nullable Long totalLag,

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds settings of a share group that brokers accept, but that will not do what their user expects. */
+/** Warns about share group settings that brokers accept but that will not have the intended effect. */
 record ShareSettingWarnings(ClientSession session, String groupId) {
 
     private static final String OFFSET_RESET = "share.auto.offset.reset";

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The cost of a node's stop in words and tables. */
+/** Formats the availability impact of stopping a node as text and tables. */
 record StopReport(StopCost cost) {
 
     private static final int MAX_PARTITION_ROWS = 20;
@@ -30,9 +30,9 @@ record StopReport(StopCost cost) {
     }
 
     /**
-     * The whole result.
+     * The full report.
      *
-     * @param listsAll whether it has all affected partitions, or only the worst
+     * @param listsAll whether to list all affected partitions, or only the worst
      */
     ObjectDescription report(int nodeId, boolean listsAll) {
         List<String> effects = effects(rest -> true);

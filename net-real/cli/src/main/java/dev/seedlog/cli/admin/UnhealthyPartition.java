@@ -25,7 +25,7 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
 
     private static final String MIN_ISR = "min.insync.replicas";
 
-    /** What is wrong, worst first. */
+    /** The partition's problem. Constants are ordered from most to least severe. */
     enum Problem {
         /** It has no leader. */
         OFFLINE("offline"),
@@ -72,8 +72,8 @@ record UnhealthyPartition(String topic, MetadataResponsePartition state, Problem
     }
 
     /**
-     * Leaves out the partitions that lack only the new replicas of a reassignment, as Kafka's metric does. One may have
-     * ended since it was found, so the partitions are described again.
+     * Excludes partitions whose only out-of-sync replicas are being added by a reassignment, as Kafka's metric does. A
+     * reassignment may have finished in the meantime, so the partitions are described again.
      */
     static List<UnhealthyPartition> withoutMoves(ClientSession session, List<UnhealthyPartition> found,
             Duration maxWait) {

@@ -1,7 +1,7 @@
 /**
  * The commands {@code group}, {@code acl}, {@code user}, {@code config}, {@code broker} and {@code status}. They send
- * the admin calls of {@code dev.seedlog.client} and print the results. {@code GroupCommand} and its like list their
- * subcommands.
+ * the admin calls of {@code dev.seedlog.client} and print the results. Parent commands such as {@code GroupCommand}
+ * declare their subcommands.
  */
 @NullMarked
 package dev.seedlog.cli.admin;

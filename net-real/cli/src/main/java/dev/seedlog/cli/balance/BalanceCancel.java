@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
-/** Cancels a balance and the changes of topics. */
+/** Cancels cluster balancing, along with requested replication factor changes and partition reassignments. */
 @Command(name = "cancel", description = {"Cancels a balance, and the changes of replication factors and partitions.",
     "Running moves return to their old replicas, and finished ones stay. A decommission has its own --cancel."})
 @Examples("seedlog balance cancel")

@@ -7,7 +7,7 @@ import dev.seedlog.wire.extension.BalancerAction;
 import dev.seedlog.wire.extension.BalancerRequestField;
 import picocli.CommandLine.Command;
 
-/** Evens out the brokers. */
+/** Spreads replicas and leaders evenly across the brokers. */
 @Command(name = "balance", description = {"Spreads replicas and leaders evenly over the brokers.",
     "The command shows the plan, and acts only with --execute. Racks and room on disks come first, then the number of"
             + " each topic's replicas, of all replicas, their bytes, and the preferred leaders.",

@@ -7,7 +7,7 @@ import dev.seedlog.wire.extension.BalancerState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows the balancer's work. */
+/** Shows the replica balancer's goals and progress. */
 @Command(name = "status", description = "Shows the moves of all commands and of the automatic balancer, and what they"
         + " wait for.")
 @Examples({"seedlog balance status", "seedlog balance status --wait"})

@@ -6,7 +6,7 @@ import dev.seedlog.cli.client.CommandFailure;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A subcommand of {@code balance}, which is a command with options of its own. */
+/** Base class for the subcommands of {@code balance}, which is itself a runnable command with its own options. */
 abstract class BalanceSubcommand extends ClientCommand {
     @Spec
     @LateInit

@@ -9,7 +9,7 @@ import dev.seedlog.wire.extension.BalancerStatusField;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Turns the balancer's plans and status into reports. */
+/** Formats the replica balancer's plans and status as reports. */
 final class BalancerViews {
     private static final Cell UNPLANNED = new Cell("not planned yet", null);
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Empties a broker and removes it from the cluster. */
+/** Reassigns all replicas away from a broker and removes the broker from the cluster. */
 @Command(name = "decommission", description = {"Moves all replicas off a living or dead broker, and unregisters it.",
     "The command shows the plan, and acts only with --execute. From then on the broker gets no new replicas. A node"
             + " that is a voter of a dynamic quorum leaves it last. Stop the node when the command has ended."})

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Begins or ends the maintenance of a broker. */
+/** Puts a broker into maintenance mode, or returns it to normal service. */
 @Command(name = "maintenance", description = {"Moves the leaderships off a broker, until --end.",
     "The broker still follows, and leads only partitions that no other broker can lead. The mode outlasts restarts."
             + " The automatic balancer does not replace a broker in maintenance, however long it is down."})

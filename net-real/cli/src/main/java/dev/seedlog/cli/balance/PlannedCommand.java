@@ -9,7 +9,10 @@ import dev.seedlog.wire.extension.BalancerRequestField;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
-/** A command that shows the balancer's plan for a request, and with {@code --execute} follows it to its end. */
+/**
+ * Base class for commands that show the replica balancer's plan for a request. With {@code --execute}, the command also
+ * starts the plan and tracks it to completion.
+ */
 abstract class PlannedCommand extends ClientCommand {
     private static final int SHOWN_MOVES = 10;
 
@@ -35,7 +38,7 @@ abstract class PlannedCommand extends ClientCommand {
     /** The sentence after the goal is reached. */
     abstract String conclusion();
 
-    /** The sentence after a plan without moves that is not executed. */
+    /** The message to print after a dry run whose plan contains no reassignments. */
     String withoutMoves() {
         return "there is no move to make now";
     }
@@ -70,7 +73,7 @@ abstract class PlannedCommand extends ClientCommand {
         }
     }
 
-    /** Whether a new plan for the request has no move of this kind. */
+    /** Whether a new plan for the request has no matching reassignment. */
     final boolean leavesNo(ClientSession session, Predicate<BalancerPlanField.MoveEntry> isOwn) {
         return session.call(action(), BalancerCalls.plan(request())).moves().stream().noneMatch(isOwn);
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Polls the balancer's status, and prints its progress and its stalls when they change. */
+/** Polls the replica balancer's status, and prints the progress and any stalls whenever they change. */
 final class ProgressWatch {
     private static final long INTERVAL_MS = 500;
     private static final Duration MIN_GAP_OF_LINES = Duration.ofSeconds(2);

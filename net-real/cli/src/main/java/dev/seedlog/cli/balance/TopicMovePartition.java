@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves one partition to brokers that the operator chooses. */
+/** Reassigns one partition to brokers that the operator chooses. */
 @Command(name = "move-partition", description = {"Moves the replicas of one partition to other brokers.",
     "The command shows the plan, and acts only with --execute. A later balance may move the partition again."})
 @Examples("seedlog topic move-partition orders 0 --to 4,2,3 --execute")

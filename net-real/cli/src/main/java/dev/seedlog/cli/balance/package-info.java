@@ -1,6 +1,6 @@
 /**
- * The commands that move replicas and leaders. They only send a goal and show the progress; the controller does the
- * work. Begin with {@link dev.seedlog.cli.balance.PlannedCommand}.
+ * The commands that reassign replicas and transfer leadership. They only submit a goal and display progress; the
+ * controller does the work. Start with {@link dev.seedlog.cli.balance.PlannedCommand}.
  */
 @NullMarked
 package dev.seedlog.cli.balance;

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that people and programs read in different forms, such as "1.5 KiB" and 1536. Tables and reports also take a
- * string, number, boolean, list or null as it is.
+ * An output value with separate human-readable and JSON forms, such as "1.5 KiB" and 1536. Tables and reports also
+ * accept plain strings, numbers, booleans, lists and null.
  *
- * @param text the form for people
- * @param value the form in JSON
+ * @param text the human-readable form
+ * @param value the JSON form
  */
 public record Cell(String text, @Nullable Object value) {
 

@@ -3,7 +3,7 @@ package dev.seedlog.cli.client;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** A command that connects to a cluster. It has the connection options. */
+/** Base class for commands that connect to a cluster. Declares the connection options. */
 @Command(footer = {"", "Exit status: 0 success, 2 usage or configuration, 3 no response from the cluster, 5 rejected or"
         + " failed, 130 interrupted."})
 public abstract class ClientCommand extends TerminalCommand {

@@ -24,11 +24,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of one command, with blocking calls. The clients run on an event loop in another thread. Each method
- * that waits throws a {@link CommandFailure} if a login fails, and after Ctrl-C.
+ * Gives a command a blocking API for calling the cluster. The underlying clients run on an event loop in another
+ * thread. Every blocking method throws {@link CommandFailure} if authentication fails or the user presses Ctrl-C.
  *
- * <p>The parameter {@code action} is a verb with its object, such as "create topic 'orders'". An error begins with
- * "cannot" and the action.
+ * <p>The {@code action} parameters are verb phrases, such as "create topic 'orders'". Error messages start with
+ * "cannot", followed by the action.
  */
 public final class ClientSession implements AutoCloseable {
 
@@ -80,7 +80,7 @@ public final class ClientSession implements AutoCloseable {
         return settings.timeout();
     }
 
-    /** The client properties that any user needs to reach this cluster. They have no login and no key. */
+    /** The client properties that any user needs to reach this cluster. Excludes credentials and keys. */
     public Map<String, String> sharedProperties() {
         return settings.sharedProperties();
     }

@@ -8,12 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Locale;
 
-/** Ends a command. The sentences go to standard error. */
+/** Thrown to abort a command. The error messages are printed to standard error. */
 public final class CommandFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** The cause, which decides the exit status. */
+    /** The failure category, which determines the exit status. */
     public enum Kind {
         /** The command has checked the cluster, and found a problem. */
         UNHEALTHY(ExitStatus.VIOLATION),
@@ -21,7 +21,7 @@ public final class CommandFailure extends RuntimeException {
         USAGE(ExitStatus.USAGE),
         /** No broker could be reached, or a response did not arrive in time. */
         UNAVAILABLE(ExitStatus.NO_PROGRESS),
-        /** The cluster rejected the request or the login, or the output failed. */
+        /** The cluster rejected the request, authentication failed, or the output could not be written. */
         FAILED(ExitStatus.FAILURE),
         /** Ctrl-C or SIGTERM. */
         INTERRUPTED(ExitStatus.INTERRUPTED),

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Explains why connections fail, and ends a session that retries cannot help. It belongs to the session's event loop.
+ * Diagnoses connection failures, and aborts the client session if retrying cannot help. Used only on the session's
+ * event loop.
  */
 final class ConnectionFailures implements ClientChannel.Observer {
 
@@ -88,7 +89,7 @@ final class ConnectionFailures implements ClientChannel.Observer {
         if (isBootstrapped) {
             return "";
         }
-        // A listener with SASL responds to ApiVersions before the login.
+        // A listener with SASL responds to ApiVersions before authentication.
         String missing = everReady.contains(broker) ? security.login() == null ? "a SASL login" : null
                 : security.tls() == null ? "TLS" : null;
         return missing == null ? " (check security.protocol, and ssl.keystore.location if it requires a certificate)"

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say where the cluster is and how to log in. */
+/** Command line options for the cluster address and authentication. */
 public final class ConnectionOptions {
 
     private static final String SERVERS_VARIABLE = "SEEDLOG_BOOTSTRAP_SERVER";

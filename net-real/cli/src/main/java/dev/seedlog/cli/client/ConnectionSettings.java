@@ -11,8 +11,8 @@ import java.util.Map;
  *
  * @param bootstrap the bootstrap servers
  * @param clientId the client id in request headers
- * @param security TLS and the login
- * @param timeout the time limit of a call with all its retries
+ * @param security the TLS and authentication settings
+ * @param timeout the time limit for a call, including retries
  * @param awaitsBroker whether the first connection is retried until the timeout
  * @param sharedProperties the bootstrap servers, the security protocol and the trusted certificates
  */

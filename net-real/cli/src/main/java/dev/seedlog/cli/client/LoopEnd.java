@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Fails a command if its event loop fails.
  *
- * @param failure gets the reason
+ * @param failure completed with the reason for the failure
  */
 public record LoopEnd(CompletableFuture<CommandFailure> failure) implements NodeListener {
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The description of one object: named values, then tables with titles. In JSON it is one object. */
+/**
+ * Command output that describes one entity as named values followed by titled tables. The JSON form is a single object.
+ */
 public final class ObjectDescription implements Printable {
 
     private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An admin call that was sent. Each method waits for its end.
+ * A handle to an admin call that has been sent. Every method blocks until the call completes.
  *
  * @param <T> the type of the result
  */

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A place in each partition, as a user writes it: an end of the log, an offset or a time. */
+/**
+ * A log position given on the command line: the log start, the log end, an offset or a time. The position is resolved
+ * to an offset separately for each partition.
+ */
 public final class Position {
 
     /** The forms of a position, for help texts and errors. */
@@ -28,9 +31,9 @@ public final class Position {
     private final long value;
 
     /**
-     * A position in one partition.
+     * A position resolved for one partition.
      *
-     * @param offset outside of the log only if the user has written that offset
+     * @param offset the resolved offset; out of range only if the user specified it explicitly
      * @param logStart the log start offset
      * @param logEnd the high watermark, or the last stable offset
      */

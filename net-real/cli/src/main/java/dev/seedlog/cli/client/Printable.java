@@ -1,6 +1,6 @@
 package dev.seedlog.cli.client;
 
-/** The result of a command, for people and for programs. */
+/** A command result that can be printed as human-readable text or as JSON. */
 public interface Printable {
 
     /**

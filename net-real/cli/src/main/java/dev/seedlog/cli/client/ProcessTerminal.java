@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 
-/** The terminal of this process. After a signal, the process ends when the command has ended. */
+/** The real terminal of this process. After a signal, process shutdown waits briefly for the command to finish. */
 public final class ProcessTerminal implements Terminal {
 
     /** A command that is blocked in a write to a full pipe never ends. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** The size of a terminal, in characters. */
 public record Screen(int rows, int columns) {
 
-    /** An escape sequence takes no room. */
+    /** An escape sequence has zero width. */
     private static final Pattern ESCAPE_OR_CHARACTER = Pattern.compile("(\u001B\\[\\d*m)|.");
     private static final String RESET_STYLE = "\u001B[0m";
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The clients of a session. Only the session's event loop may use them. */
+/** Holds the Kafka protocol clients for a {@code ClientSession}. Only the session's event loop may use them. */
 public final class SessionProgram implements ShardProgram {
 
     private static final long MIN_BACKOFF_NANOS = Nanos.ofMillis(20);
@@ -46,7 +46,7 @@ public final class SessionProgram implements ShardProgram {
         this.admin = new AdminClient(env, cluster, timeoutNanos);
     }
 
-    /** The environment, whose connections use TLS and log in as configured. */
+    /** The environment, whose connections use TLS and authenticate as configured. */
     public ShardEnv env() {
         return env;
     }
@@ -97,7 +97,7 @@ public final class SessionProgram implements ShardProgram {
 
     @Override
     public void start() {
-        // The clients have begun to connect when they were created.
+        // The clients started connecting when they were created.
     }
 
     @Override

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Rows under headings, in aligned columns. In JSON it is an array with an object for each row. */
+/**
+ * Tabular command output, printed as aligned columns with headings. The JSON form is an array with one object per row.
+ */
 public final class Table implements Printable {
 
     private static final int GAP = 2;

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The streams, variables and signals of a command. Tests run commands with one of their own. */
+/** A command's access to standard streams, environment variables and signals. Tests supply their own implementation. */
 public interface Terminal {
 
     /** Standard input. */
@@ -40,7 +40,7 @@ public interface Terminal {
     }
 
     /**
-     * A command begins.
+     * Called when a command starts.
      *
      * @param interrupt is called on another thread after Ctrl-C or SIGTERM
      */

@@ -13,7 +13,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A command that prints results as text or with {@code --json}, and ends with a {@link CommandFailure} if it fails. */
+/**
+ * Base class for commands that print results as text or, with {@code --json}, as JSON. Subclasses report errors by
+ * throwing {@link CommandFailure}.
+ */
 @Command(sortOptions = false, sortSynopsis = false, abbreviateSynopsis = true)
 public abstract class TerminalCommand implements Callable<Integer> {
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses the durations and points in time of command lines. */
+/** Parses durations and timestamps in command line arguments. */
 public final class Times {
 
     /** The forms of a point in time, for help texts and errors. */

@@ -56,7 +56,7 @@ public final class Topics {
      * Partitions of a topic, in order.
      *
      * @param numbers empty for all
-     * @throws CommandFailure if the topic lacks one
+     * @throws CommandFailure if a requested partition does not exist
      */
     public static List<TopicPartition> partitions(MetadataResponseTopic topic, Collection<Integer> numbers) {
         String name = requireNonNull(topic.name());

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Prints what a command waits for, each sentence once. All threads may use it. */
+/** Tells the user what a command is waiting for. Each distinct notice is printed once. Thread-safe. */
 final class WaitNotices {
 
     private final Duration delay;

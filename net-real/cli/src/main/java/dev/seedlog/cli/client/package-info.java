@@ -1,7 +1,8 @@
 /**
- * The base of the commands that work on a running cluster, Seedlog's or Kafka's: connection options, a blocking session
- * over the clients of {@code dev.seedlog.client}, tables, JSON and errors. Begin with {@code ClientCommand}. The
- * protocol is not here; a command only parses, calls and prints.
+ * Shared infrastructure for commands that operate on a running Seedlog or Kafka cluster: connection options, a blocking
+ * wrapper around the {@code dev.seedlog.client} clients, table and JSON output, and error reporting. Start with
+ * {@code ClientCommand}. Commands contain no protocol logic; they only parse arguments, call a client and print the
+ * result.
  */
 @NullMarked
 package dev.seedlog.cli.client;

@@ -5,7 +5,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Accepts {@code --topic orders} and {@code --group billing} of Kafka's tools where a command has an argument. */
+/**
+ * Accepts Kafka-style options such as {@code --topic orders} and {@code --group billing} in place of positional
+ * arguments.
+ */
 public final class ArgumentOptions {
 
     private static final Map<String, String> OPTION_BY_LABEL = Map.of("TOPIC", "--topic", "GROUP", "--group");

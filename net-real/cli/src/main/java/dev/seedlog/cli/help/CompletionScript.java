@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Writes the script with which a shell completes commands, options and values. Its table is the same for all shells,
- * and a resource for each shell looks words up in it. So a completion starts no JVM.
+ * Generates the shell completion script for commands, options and values. The script combines a table that is the same
+ * for all shells with shell-specific lookup code from a resource, so completion never starts a JVM.
  */
 public final class CompletionScript {
 

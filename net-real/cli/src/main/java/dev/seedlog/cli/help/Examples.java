@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The examples in the help of a command. A command without any shows the first one of each subcommand. */
+/**
+ * Declares the examples on a command's help page. A command without examples shows the first example of each
+ * subcommand.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Examples {

@@ -11,9 +11,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * The help of a command, 80 columns wide. Lines break at blanks only, never within a name such as
- * {@code log.dirs}. Each string of a description is a paragraph, and one that begins with a blank is an
- * example, which is printed as it is.
+ * Renders a command's help page at a width of 80 columns. Lines break only at spaces, never inside a name such as
+ * {@code log.dirs}. Each description string is a paragraph. A string that starts with a space is an example and is
+ * printed verbatim.
  */
 public final class HelpPage {
 
@@ -34,7 +34,7 @@ public final class HelpPage {
         line.setHelpSectionMap(Map.of("page", help -> of(help.commandSpec())));
     }
 
-    /** The page of a command. */
+    /** Renders the help page for a command. */
     public static String of(CommandSpec command) {
         HelpPage help = new HelpPage();
         help.wrap("Usage: " + command.qualifiedName() + " ", synopsis(command));
@@ -135,7 +135,7 @@ public final class HelpPage {
         });
     }
 
-    /** Appends a text after a prefix, and indents its further lines by the length of the prefix. */
+    /** Appends text after a prefix, and indents continuation lines by the length of the prefix. */
     private void wrap(String prefix, String text) {
         String start = prefix;
         int room = WIDTH - prefix.length();

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Groups the subcommands in the help of a command. Subcommands without a section come last. */
+/** Groups the subcommands into sections on a command's help page. Subcommands without a section come last. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Sections {
@@ -13,7 +13,7 @@ public @interface Sections {
     /** The sections, in the order of the help. */
     Section[] value();
 
-    /** A title with its subcommands. */
+    /** A section heading and the subcommands listed under it. */
     @interface Section {
 
         /** The title, without a colon. */

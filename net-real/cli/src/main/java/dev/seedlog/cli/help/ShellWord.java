@@ -1,6 +1,6 @@
 package dev.seedlog.cli.help;
 
-/** Writes text as one word of bash or zsh. */
+/** Quotes text so that bash or zsh treats it as a single word. */
 public final class ShellWord {
 
     private ShellWord() {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** The parts of a command that users see, in the order in which they are shown. */
+/** Lists a command's user-visible elements, such as subcommands and options, in display order. */
 public final class Syntax {
 
     private static final Pattern ESCAPE = Pattern.compile("%[%n]");

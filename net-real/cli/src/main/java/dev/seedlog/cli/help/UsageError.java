@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The line that reports wrong usage. It suggests the command or option that was probably meant. */
+/** Builds the one-line message for a usage error, suggesting the command or option that the user probably meant. */
 public final class UsageError {
 
     /** The words of Kafka's tools and of rpk after a command, with what to write instead. */
@@ -77,7 +77,7 @@ public final class UsageError {
         return ours != null ? Spelling.hint(ours) : "; options follow the command";
     }
 
-    /** Suggests our word for one of Kafka's, the only name that begins with the typed word, or a similar name. */
+    /** Suggests the Seedlog equivalent of a Kafka term, a unique prefix match, or a similarly spelled name. */
     private static String hint(CommandSpec command, String typed, List<String> known) {
         String ours = HABITS.get(command.name() + " " + typed);
         if (ours != null) {

@@ -1,6 +1,6 @@
 /**
- * Everything that is derived from the model of the commands: help pages, messages about wrong usage, and completion in
- * shells. Only the hints for the words of other tools name single commands.
+ * Generates help pages, usage errors and shell completion from the picocli command model. The code is independent of
+ * individual commands, except for hints that map other tools' terms to Seedlog's.
  */
 @NullMarked
 package dev.seedlog.cli.help;

@@ -9,7 +9,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The certificates of {@code bitnami/kafka}. Clients need one too, unless a variable says otherwise. */
+/**
+ * Configures TLS certificates as the {@code bitnami/kafka} image does. Client certificates are required unless an
+ * environment variable overrides that default.
+ */
 final class BitnamiTls {
 
     private static final String TLS_TYPE = "KAFKA_TLS_TYPE";

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The users of {@code bitnami/kafka}: the login modules of each listener, and the SCRAM credentials of a new cluster.
- * The default passwords of that image's older versions are known to everyone, and are not set here.
+ * Translates the user and password variables of the {@code bitnami/kafka} image into JAAS login modules for each
+ * listener, and into SCRAM credentials for a new cluster. The default passwords from older versions of that image are
+ * publicly known, so they are not applied.
  */
 final class BitnamiUsers {
 
@@ -36,7 +37,10 @@ final class BitnamiUsers {
     private static final Accounts CONTROLLER =
             new Accounts("KAFKA_CONTROLLER_USER", "KAFKA_CONTROLLER_PASSWORD", "controller_user");
 
-    /** The names of two variables, which have equally many items, and the user of a password without one. */
+    /**
+     * The names of the environment variables for users and passwords, which must have the same number of items.
+     * {@code defaultUser} applies if only a password is set.
+     */
     private record Accounts(String users, String passwords, String defaultUser) {
     }
 
@@ -92,8 +96,8 @@ final class BitnamiUsers {
     }
 
     /**
-     * Gives each mechanism a module, so that a JAAS file in {@code KAFKA_OPTS} is only read for passwords that the
-     * variables lack. Old set-ups name a file that no longer exists.
+     * Configures a login module for each mechanism, so that a JAAS file in {@code KAFKA_OPTS} is read only for
+     * passwords that are missing from the variables. Old deployments refer to a file that no longer exists.
      */
     private void addLoginModules(String listener) {
         boolean ofControllers = ImageListeners.ofControllers(settings).contains(listener);

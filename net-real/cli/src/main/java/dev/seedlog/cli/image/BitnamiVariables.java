@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Recognizes a container that was made for {@code bitnami/kafka}, and resolves that image's aliases and files. */
+/**
+ * Detects a container that was configured for the {@code bitnami/kafka} image, and resolves that image's environment
+ * variable aliases and file-based values.
+ */
 final class BitnamiVariables {
 
     static final String SKIP_FORMAT = "KAFKA_SKIP_KRAFT_STORAGE_INIT";

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps the defaults of a single node from a node of a cluster. With them, each container would found a cluster of its
- * own, or all would have the same node id.
+ * Prevents single-node defaults from being applied to a member of a multi-node cluster. With those defaults, each
+ * container would bootstrap its own cluster, or all containers would have the same node id.
  */
 final class ClusterVariables {
 

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The files and variables of a container.
+ * Provides access to a container's files and environment variables.
  *
  * @param root the root of its file system; a temporary directory in tests
- * @param environment its variables
+ * @param environment the environment variables
  */
 record Container(Path root, Map<String, String> environment) {
 

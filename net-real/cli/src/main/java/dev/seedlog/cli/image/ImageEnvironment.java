@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Configures a node in Seedlog's image as the scripts of {@code apache/kafka} (KIP-975) and {@code bitnami/kafka}
- * configure Kafka. It writes no file, so the image runs with a read-only root.
+ * Configures a node in Seedlog's container image in the same way that the startup scripts of {@code apache/kafka}
+ * (KIP-975) and {@code bitnami/kafka} configure Kafka. No files are written, so the image can run with a read-only root
+ * file system.
  */
 public final class ImageEnvironment {
 
@@ -104,10 +105,11 @@ public final class ImageEnvironment {
     }
 
     /**
-     * The entries that follow those of the user: defaults, and the cluster id of a formatted volume.
+     * The entries to append to the user's entries: defaults, and the cluster id of a formatted volume.
      *
      * @param given the entries of the user, in ascending precedence
-     * @throws ConfigException if a variable cannot be honoured, or a node of a cluster lacks one
+     * @throws ConfigException if a variable cannot be honoured, or a variable required in a multi-node cluster is
+     *     missing
      */
     public List<ConfigEntry> defaultsFor(List<ConfigEntry> given, Consumer<String> warn) {
         ImageSettings settings = new ImageSettings(given);

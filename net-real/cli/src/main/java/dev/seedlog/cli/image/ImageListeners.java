@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The listeners in a container. By default, the advertised ones bind all addresses: a published port has its own. */
+/**
+ * Derives the listener settings for a container. By default, advertised listeners bind to all interfaces, because
+ * traffic to a published port arrives at a different address from the advertised address.
+ */
 final class ImageListeners {
 
     private ImageListeners() {

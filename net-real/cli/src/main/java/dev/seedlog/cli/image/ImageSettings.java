@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of the user, not yet validated, and the defaults that the image adds to them. */
+/** The user's settings before validation, plus the defaults that the container image adds. */
 final class ImageSettings {
 
     private static final String SOURCE = "the default of the image";

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The default log directory of a container, and the cluster id with which empty ones are formatted. */
+/** Chooses a container's default log directory, and the cluster id for formatting empty directories. */
 final class ImageVolumes {
 
     /** The id of {@code apache/kafka} without {@code CLUSTER_ID}. */
@@ -41,7 +41,7 @@ final class ImageVolumes {
             new Place("/var/lib/kafka", "/var/lib/kafka/kafka-logs"),
             new Place("/tmp", COMBINED_LOGS));
 
-    /** The log directory for a volume at a mount point. */
+    /** The log directory to use when a volume is mounted at the given mount point. */
     private record Place(String mountPoint, String directory) {
     }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads the value of a variable in the syntax of a properties file. The other images write {@code key=value} into such
- * a file in UTF-8, and Kafka reads it as ISO 8859-1.
+ * Parses environment variable values using properties file syntax. This matches the Apache and Bitnami images, which
+ * write {@code key=value} to a properties file in UTF-8 that Kafka then reads as ISO 8859-1.
  */
 final class VariableValues {
 
@@ -19,7 +19,7 @@ final class VariableValues {
     }
 
     /**
-     * The entry of a variable, followed by the settings in its further lines.
+     * The entry of a variable, followed by any settings on additional lines of the value.
      *
      * @param warn receives a warning without the value, which may be a secret
      * @throws dev.seedlog.base.config.ConfigException if an escape is malformed

@@ -27,7 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The main class of all commands except those of the simulator, which a node never loads. */
+/** The entry point for all commands except the simulator commands. A node never loads the simulator. */
 public final class Main {
 
     private Main() {

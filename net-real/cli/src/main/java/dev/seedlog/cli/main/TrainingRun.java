@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The run whose loaded classes {@code bin/seedlog} has the JVM archive. It starts a node, which serves the everyday
- * commands and stops.
+ * The training run that {@code bin/seedlog} uses to create the JVM's class data sharing archive. Starts a node, runs
+ * the most common commands against it, and stops it.
  */
 public final class TrainingRun {
 

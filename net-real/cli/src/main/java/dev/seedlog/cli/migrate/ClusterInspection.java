@@ -25,7 +25,7 @@ import dev.seedlog.wire.metadata.ConfigRecord;
 import dev.seedlog.wire.metadata.TopicRecord;
 import java.util.List;
 
-/** Asks a running cluster for its health, and for the part of the metadata that a {@link MoveCheck} needs. */
+/** Fetches a running cluster's health status and the metadata needed for the migration check ({@link MoveCheck}). */
 final class ClusterInspection {
 
     private final ClientSession session;

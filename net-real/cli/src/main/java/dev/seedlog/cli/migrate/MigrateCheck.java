@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Lists the findings of a {@link MoveCheck}. */
+/** Runs the migration check ({@link MoveCheck}) and prints the findings. */
 @Command(name = "check", description = {"Lists what would stop or change a move from Kafka, or back to it.",
     "It reads a node's configuration and directories as a start does, and changes nothing; the node may be running."
             + " Only with -b or --command-config does it ask a cluster, which must be healthy."},

@@ -3,7 +3,7 @@ package dev.seedlog.cli.migrate;
 import dev.seedlog.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** The commands around a move from Apache Kafka. */
+/** The commands that support migration from Apache Kafka. */
 @Command(name = "migrate", description = "Checks and finishes a move from Apache Kafka.",
         subcommands = {MigrateCheck.class, MigrateFinish.class})
 public final class MigrateCommand extends CommandGroup {

@@ -9,7 +9,10 @@ import dev.seedlog.metadata.SupportedFeatures;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Raises {@code seedlog.version}. */
+/**
+ * Finalizes a migration by raising the {@code seedlog.version} feature level. This allows tiered topics, and
+ * permanently prevents a rollback to Kafka.
+ */
 @Command(name = "finish", description = {"Allows tiered topics, and closes the way back to Kafka for good.",
     "All brokers and voters must run this release. The command checks that, and raises the feature seedlog.version"
             + " only with --execute. A cluster without tiered topics never needs it."})

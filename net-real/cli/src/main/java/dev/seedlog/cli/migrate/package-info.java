@@ -1,4 +1,7 @@
-/** The commands around a move from Apache Kafka. The move itself is a rolling restart, and needs no command. */
+/**
+ * The commands that support migration from Apache Kafka. The migration itself is a rolling restart and needs no
+ * command.
+ */
 @NullMarked
 package dev.seedlog.cli.migrate;
 

@@ -27,8 +27,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of {@code consume}. The session's event loop prints the records, so a slow reader of the output slows down
- * the fetches, and no record is committed or accepted before it is written.
+ * Executes one {@code consume} command. Records are printed on the session's event loop, so a slow reader of standard
+ * output applies backpressure to fetching. No record is committed, or accepted in a share group, before it has been
+ * written.
  */
 final class ConsumeRun implements RangeListener {
 
@@ -58,7 +59,7 @@ final class ConsumeRun implements RangeListener {
     private boolean hasOutputFailed;
     private boolean hasWarnedOfStall;
 
-    /** The facts about a run that its messages depend on. */
+    /** The command options that affect which status and error messages are printed. */
     private record Scope(@Nullable String groupId, boolean isShare, boolean hasEnds, long maxRecords) {
     }
 

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A parsed format string, such as {@code %k{hex} %v\n}: fields with the bytes between them.
+ * A parsed format string, such as {@code %k{hex} %v\n}: a sequence of fields separated by literal bytes.
  *
- * @param literals the bytes before each field, and at last those after all fields
+ * @param literals the bytes before each field, followed by the bytes after the last field
  * @param fields the fields in order
  */
 record FormatString(List<byte[]> literals, List<Field> fields) {
@@ -24,12 +24,12 @@ record FormatString(List<byte[]> literals, List<Field> fields) {
                     + "|(?<text>[^%\\\\]+)");
     private static final int HEX_RADIX = 16;
 
-    /** The form of a field's text. */
+    /** How a field's value is encoded as text. */
     enum Encoding {
         PLAIN, HEX, BASE64, ISO
     }
 
-    /** A part of a record, named by the letter after the percent sign. */
+    /** A placeholder for part of a record, identified by the letter after the percent sign. */
     record Field(char letter, Encoding encoding) {
     }
 

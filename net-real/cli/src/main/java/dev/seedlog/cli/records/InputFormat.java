@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of the records on standard input. The bytes after the last field of a format string divide the records;
- * without any, the whole input is one record.
+ * The format of records on standard input. The bytes after the last field in the format string are the record
+ * delimiter. If there is no delimiter, the entire input is a single record.
  */
 final class InputFormat {
 
@@ -47,7 +47,7 @@ final class InputFormat {
         }
     }
 
-    /** The bytes after each record; empty if the whole input is one. */
+    /** The record delimiter; empty if the entire input is a single record. */
     byte[] delimiter() {
         return format == null ? NEWLINE : format.literals().get(format.fields().size());
     }
@@ -55,7 +55,7 @@ final class InputFormat {
     /**
      * Parses one record without its delimiter.
      *
-     * @param defaults has the parts that the input lacks
+     * @param defaults supplies the parts that are missing from the input
      * @throws CommandFailure if it does not have the format
      */
     ProducerRecord parse(byte[] text, ProducerRecord defaults) {

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Divides a stream of bytes at a delimiter. The last record needs none. */
+/** Splits a byte stream into records at a delimiter. The delimiter is optional after the last record. */
 final class InputRecords {
 
-    /** Limits the memory for input that lacks the delimiter. Brokers accept 1 MiB by default. */
+    /** Limits memory use if the input contains no delimiter. Brokers accept 1 MiB by default. */
     static final int MAX_RECORD_BYTES = 16 * 1024 * 1024;
 
     private static final int READ_BYTES = 256 * 1024;
@@ -25,7 +25,7 @@ final class InputRecords {
     /**
      * Reads from a stream.
      *
-     * @param delimiter empty if the whole stream is one record
+     * @param delimiter empty if the entire stream is one record
      */
     InputRecords(InputStream in, byte[] delimiter) {
         this.in = in;

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the records of standard input to a topic. */
+/** Reads records from standard input and produces them to a topic. */
 @Command(name = "produce", description = {"Writes records from standard input to a topic.", "",
     "Each line is a record, unless --format says otherwise. The producer is idempotent and uses acks=all. It prints a"
             + " record only after its acknowledgement, and succeeds only if all records were acknowledged."})
@@ -101,7 +101,7 @@ public final class ProduceCommand extends ClientCommand {
     @Override
     protected void run(ClientSession session) {
         MetadataResponseTopic metadata = Topics.find(session, topic);
-        // This rejects a partition that the topic lacks, before any input is read.
+        // Rejects a nonexistent partition before any input is read.
         Topics.partitions(metadata, partition == null ? List.of() : List.of(partition));
         int chosen = requireNonNullElse(partition, ProducerRecord.ANY_PARTITION);
         BufferSlice commonKey = key == null ? null : BufferSlice.of(key.getBytes(UTF_8));

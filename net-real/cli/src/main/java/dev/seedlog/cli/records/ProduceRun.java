@@ -32,11 +32,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of {@code produce}, in three threads. One reads the input, the session's event loop sends, and the command's
- * thread prints the acknowledgements. A record takes memory from a budget until it is printed, so a slow cluster or a
- * slow reader of the output slows down the input.
+ * Executes one {@code produce} command using three threads: a reader thread reads the input, the session's event loop
+ * sends the records, and the command thread prints the acknowledgements. Each record counts against a memory budget
+ * until its acknowledgement is printed, so a slow cluster or a slow reader of standard output applies backpressure to
+ * the input.
  *
- * <p>A record that may be too large for the topic is sent alone, so that no partition gets a later one if it fails.
+ * <p>A record that may exceed the topic's size limit is sent on its own. If that record is rejected, no later record
+ * has been written to any partition.
  */
 final class ProduceRun {
 
@@ -84,7 +86,7 @@ final class ProduceRun {
     }
 
     /**
-     * The end of a batch.
+     * The outcome of sending a batch.
      *
      * @param failure null if the batch was acknowledged
      */
@@ -104,7 +106,7 @@ final class ProduceRun {
 
     private void start(SessionProgram clients) {
         long timeoutNanos = session.timeout().toNanos();
-        // The broker reports slow replication before the client gives up the connection.
+        // The broker reports slow replication before the client closes the connection.
         int replicationTimeoutMs = (int) Math.min(Integer.MAX_VALUE, session.timeout().toMillis() / 3 + 1);
         ProducerSettings settings = new ProducerSettings(ACKS_ALL, true, MAX_IN_FLIGHT, replicationTimeoutMs,
                 RETRY_BACKOFF_NANOS, timeoutNanos, true);
@@ -260,7 +262,7 @@ final class ProduceRun {
         }
     }
 
-    /** The budget is whole when all submitted records have their results. */
+    /** The full budget is available again once every submitted record has a result. */
     private void awaitSettled() throws InterruptedException {
         budget.acquire(BUDGET_BYTES);
         budget.release(BUDGET_BYTES);

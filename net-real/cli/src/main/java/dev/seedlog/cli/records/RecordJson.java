@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as a JSON object. Bytes that are UTF-8 are a string. Other bytes are Base64, under the same name with the
- * suffix {@code _base64}.
+ * Converts records to and from JSON objects. Valid UTF-8 is represented as a string. Other data is Base64-encoded, and
+ * the field name gets the suffix {@code _base64}.
  */
 final class RecordJson {
 
@@ -39,10 +39,10 @@ final class RecordJson {
     }
 
     /**
-     * Reads key, value, headers and timestamp. The place of a record in another topic says nothing about this one.
+     * Reads key, value, headers and timestamp. The record's position in its source topic is ignored.
      *
-     * @param defaults has the parts that the object lacks
-     * @throws JsonException if the text is no such object
+     * @param defaults supplies the parts that are missing from the JSON object
+     * @throws JsonException if the text is not a valid JSON record
      */
     static ProducerRecord read(byte[] text, ProducerRecord defaults) {
         String decoded = decode(text);

@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Prints records to standard output, with a format string or as lines of JSON. It buffers them until a flush. */
+/** Prints records to standard output, with a format string or as lines of JSON. Output is buffered until flushed. */
 final class RecordPrinter {
 
     /** The fields of a format string, for help texts. */

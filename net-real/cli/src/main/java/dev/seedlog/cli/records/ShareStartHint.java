@@ -11,7 +11,10 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Warns that a share group is about to skip the records that a topic has, which {@code --group} would print. */
+/**
+ * Warns that a share group is about to skip a topic's existing records, which consuming with {@code --group} would
+ * print.
+ */
 final class ShareStartHint {
 
     private ShareStartHint() {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of one cluster, with blocking calls. */
+/** Provides blocking access to one cluster's tiered storage data in an object store. */
 final class Bucket {
 
     private static final int MAX_LINE_BYTES = 256;

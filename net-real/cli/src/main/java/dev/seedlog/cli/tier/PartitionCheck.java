@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the objects that a partition's manifest lists. A running cluster may delete or replace segments meanwhile, so
- * an object is only bad if the manifest still needs it afterwards.
+ * Verifies the objects listed in a partition's manifest. A running cluster may delete or replace segments during
+ * verification, so a failed object is reported only if the manifest still references it afterwards.
  */
 final class PartitionCheck {
 
@@ -35,14 +35,14 @@ final class PartitionCheck {
     private final Map<String, Long> sizesByUrl = new HashMap<>();
 
     /**
-     * A bad object.
+     * An object that failed verification.
      *
-     * @param unreadable the offsets that depend on it; none for a manifest
+     * @param unreadable the offset ranges that depend on the object; empty if the object is a manifest
      */
     record Problem(StoreError error, List<Range> unreadable) {
     }
 
-    /** The offsets from one to before another one. */
+    /** The offset range from {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). */
     record Range(long fromOffset, long toOffset) {
 
         /** The first and the last offset. */

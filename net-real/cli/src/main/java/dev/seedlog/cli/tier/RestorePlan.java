@@ -14,10 +14,10 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topic that a restore creates.
+ * Describes the topic that {@code tier restore} creates.
  *
- * @param configs its settings
- * @param dropped the settings of the source that cannot apply to it
+ * @param configs the new topic's settings
+ * @param dropped the source topic's settings that cannot be applied to the new topic
  */
 record RestorePlan(RestoreSource source, String name, int replicas, SortedMap<String, String> configs,
         SortedMap<String, String> dropped) {

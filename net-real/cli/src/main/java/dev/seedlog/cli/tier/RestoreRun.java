@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Completes the restore of a topic that exists. Each step can be repeated. */
+/** Finishes restoring a topic from tiered storage after the topic has been created. Every step is safe to repeat. */
 final class RestoreRun {
 
     /** A leader that has waited long looks for its first manifest only so often, by default. */

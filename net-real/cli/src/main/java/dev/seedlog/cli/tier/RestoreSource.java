@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The records from which a topic is restored.
+ * The tiered storage data from which a topic is restored.
  *
  * @param partitions in order, from partition 0
  */
 record RestoreSource(TopicDescription topic, List<Partition> partitions) {
 
-    /** The manifest of the partition at a URL. */
+    /** A source partition's manifest and object store URL. */
     record Partition(PartitionManifest manifest, String url) {
 
         int number() {
@@ -38,7 +38,7 @@ record RestoreSource(TopicDescription topic, List<Partition> partitions) {
     /**
      * Reads all manifests.
      *
-     * @param rebuilds whether the indexes replace a missing or damaged manifest
+     * @param rebuilds whether to rebuild a missing or corrupt manifest from the indexes
      * @throws CommandFailure with each object that prevents a restore
      */
     static RestoreSource read(StoredTopic topic, boolean rebuilds) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments that say where an object store is, and how to reach it. None of them takes a secret. */
+/** Command line arguments for an object store's location and connection settings. No argument accepts a secret. */
 final class StoreOptions {
 
     private static final String KEY_PREFIX = "seedlog.remote.storage.";
@@ -47,7 +47,7 @@ final class StoreOptions {
     private @Nullable Path nodeFile;
 
     /**
-     * The store at LOCATION.
+     * The object store configuration for the LOCATION argument.
      *
      * @throws CommandFailure if the arguments are invalid
      */
@@ -56,7 +56,7 @@ final class StoreOptions {
     }
 
     /**
-     * The store at any location, which is reached with the same options.
+     * The object store configuration for any location, using the same connection options.
      *
      * @param source names the location in errors
      */

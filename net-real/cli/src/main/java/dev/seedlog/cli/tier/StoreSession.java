@@ -28,8 +28,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one command to object stores, as blocking calls for any thread. They run on an event loop, and are
- * repeated if the store fails or a read is damaged on its way.
+ * Gives a command a blocking API for object store requests, callable from any thread. Requests run on an event loop,
+ * and are retried if the object store fails or the data being read is corrupted in transit.
  */
 final class StoreSession implements AutoCloseable {
 
@@ -45,7 +45,7 @@ final class StoreSession implements AutoCloseable {
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     private final RealNode loop;
 
-    /** The value of a request, or what is wrong with its object. */
+    /** The result of a request: either a value or an error concerning the requested object. */
     record Result<T>(@Nullable T value, @Nullable StoreError error) {
 
         /** The value; a {@link CommandFailure} if there is an error. */
@@ -70,7 +70,7 @@ final class StoreSession implements AutoCloseable {
         }, new LoopEnd(fatal));
     }
 
-    /** The store at a location; on the event loop, so within a request. */
+    /** Opens the object store at a location. Must be called on the event loop, that is, from within a request. */
     ObjectStore open(ObjectStoreConfig config) {
         return network.join().objectStore(config);
     }
@@ -78,7 +78,7 @@ final class StoreSession implements AutoCloseable {
     /**
      * Sends a request that may be repeated, and waits for its result.
      *
-     * @throws CommandFailure if the store does not respond, and after Ctrl-C
+     * @throws CommandFailure if the object store does not respond, and after Ctrl-C
      */
     <T> Result<T> call(Consumer<StoreDone<T>> request) {
         for (int attempt = 1;; attempt++) {
@@ -125,7 +125,7 @@ final class StoreSession implements AutoCloseable {
         loop.close();
     }
 
-    /** A program whose loop only runs the tasks of the session. */
+    /** A no-op program, so that the event loop runs only the tasks that the session submits. */
     private record IdleProgram(NodeControl control) implements ShardProgram {
 
         @Override

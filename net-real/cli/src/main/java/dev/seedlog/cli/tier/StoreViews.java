@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The object store as each broker sees it. */
+/** Collects and formats the object store status reported by each broker. */
 public final class StoreViews {
     private final SortedMap<Integer, StoreStatus> byBroker = new TreeMap<>();
 

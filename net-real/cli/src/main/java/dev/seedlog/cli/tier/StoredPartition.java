@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A partition in a bucket.
  *
- * @param read its manifest at one moment, or the reason why it has none
+ * @param read a snapshot of the partition's manifest, or the reason why the manifest could not be read
  */
 record StoredPartition(Bucket bucket, int number, PartitionObjects objects, Result<PartitionManifest> read) {
 

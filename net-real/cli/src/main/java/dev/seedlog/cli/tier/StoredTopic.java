@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /**
  * A topic in a bucket. Each method reads the current objects.
  *
- * @param name the name in its keys, which have only the beginning of a very long one
+ * @param name the topic name as it appears in object keys, where very long names are truncated
  */
 record StoredTopic(Bucket bucket, String name, Uuid id) {
 

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Has a cluster continue with an object store that does not match its metadata. */
+/**
+ * Allows a cluster to write to an object store that no longer matches the cluster metadata, for example because the
+ * object store was relocated or restored.
+ */
 @Command(name = "adopt", description = {"Lets the cluster write to a store that was moved or restored.",
     "Brokers only read a store that has another URL, or is older or newer than their metadata. The command shows what"
             + " they see, and changes something only with --execute. It deletes nothing by itself."})

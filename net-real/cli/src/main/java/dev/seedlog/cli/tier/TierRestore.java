@@ -44,7 +44,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Creates a topic whose first records are those in the object store of another cluster. */
+/** Restores a topic from another cluster's object store, by creating a topic that starts with the stored records. */
 @Command(name = "restore", description = {"Creates a topic from another cluster's objects, with the same offsets.",
     "The command shows its plan, and changes something only with --execute. It copies no records, so it takes seconds."
             + " The new cluster needs a location of its own, to which this command must be able to write. After an"

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Checks the objects of tiered topics. */
+/** Verifies the data that tiered topics keep in the object store. */
 @Command(name = "verify", description = {"Checks the objects of tiered topics against their checksums.",
     "The command needs no cluster, and writes nothing. The cluster may run meanwhile. Topics that are deleted or"
             + " turned off are skipped. It also lists records that exist but are not served. Only seedlog status"

@@ -8,7 +8,7 @@ import dev.seedlog.tier.bucket.SegmentName;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An object with records that no deletion covers, and that the manifest of its partition does not list. */
+/** A segment in the object store that is neither listed in the partition's manifest nor eligible for deletion. */
 record UnservedSegment(SegmentName name, String reason) {
     /**
      * Finds such objects. An upload that continues the manifest is none: a leader lists it, or uploads it again.

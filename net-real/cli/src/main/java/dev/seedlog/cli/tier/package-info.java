@@ -1,6 +1,7 @@
 /**
- * The commands {@code tier describe}, {@code verify} and {@code restore}. They read the objects of {@code
- * dev.seedlog.tier.bucket} without the cluster that has written them. Begin with {@code Bucket}.
+ * The commands {@code tier describe}, {@code verify}, {@code restore} and {@code adopt}. The first three read tiered
+ * storage objects (see {@code dev.seedlog.tier.bucket}) directly, and do not need the cluster that wrote them. Start
+ * with {@code Bucket}.
  */
 @NullMarked
 package dev.seedlog.cli.tier;
