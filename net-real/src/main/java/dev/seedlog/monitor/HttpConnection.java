@@ -10,7 +10,7 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** One request without a body and its response, on a blocking socket that is closed afterwards (RFC 9112). */
+/** Handles a single HTTP request without a body (RFC 9112) on a blocking socket, which is closed after the response. */
 final class HttpConnection {
     private static final int MAX_HEAD_BYTES = 16 * 1024;
     private static final int REQUEST_LINE_PARTS = 3;

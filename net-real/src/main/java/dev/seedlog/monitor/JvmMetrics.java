@@ -11,7 +11,10 @@ import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
 import java.util.concurrent.TimeUnit;
 
-/** The JVM for Prometheus, with the names of Prometheus' Java client. JMX clients have the JVM's own beans. */
+/**
+ * Exports JVM metrics to Prometheus under the names that the Prometheus Java client uses. JMX clients read the JVM's
+ * built-in MBeans instead.
+ */
 final class JvmMetrics {
 
     private static final double MS_PER_SECOND = 1_000;

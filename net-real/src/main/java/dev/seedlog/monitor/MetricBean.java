@@ -8,7 +8,7 @@ import javax.management.DynamicMBean;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 
-/** A bean with the values of the last report, which cannot be changed by clients. */
+/** A read-only MBean that exposes values from the latest metrics report. */
 final class MetricBean implements DynamicMBean {
 
     private final Map<String, Object> attributes;

@@ -8,8 +8,8 @@ import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerDelegate;
 
 /**
- * Creates MBean servers that have the metrics of this process's node. The JVM uses the class that {@link #PROPERTY}
- * names when a server is first needed, for instance by a JMX port, an agent or jconsole.
+ * Creates MBean servers that expose the metrics of the node in this process. The JVM instantiates the class named by
+ * {@link #PROPERTY} when an MBean server is first needed, for example by a JMX port, an agent or jconsole.
  */
 public final class MetricsMBeanServerBuilder extends MBeanServerBuilder {
 

@@ -11,8 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The open connections of the monitor server. At the limit, the address with the most connections loses its oldest. So
- * neither idle sockets, nor unfinished requests, nor unread responses keep out a probe or a scrape. It is thread-safe.
+ * Limits the number of open connections to the monitoring server. At the limit, the oldest connection from the address
+ * with the most connections is closed. If many connections have not sent a complete request, those connections are
+ * closed first. This prevents idle sockets, incomplete requests and unread responses from blocking health probes or
+ * metrics scrapes. Thread-safe.
  */
 final class MonitorConnections {
     /** While more than this part of the connections has no request yet, those give way before the others. */

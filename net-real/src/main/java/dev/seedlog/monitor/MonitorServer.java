@@ -16,12 +16,12 @@ import java.util.concurrent.locks.LockSupport;
  * The HTTP server of a node: {@code /metrics} for Prometheus, {@code /healthz} and {@code /readyz} for probes.
  * Neither scrapes nor slow clients delay a probe.
  *
- * <p>The JDK's server is not used. It either accepts connections until the logs have no descriptors, or rejects probes
- * while idle connections fill its limit.
+ * <p>The JDK's HTTP server is unsuitable. Without a connection limit, it can use up the file descriptors that partition
+ * logs need. With a limit, idle connections can cause it to reject probes.
  */
 public final class MonitorServer implements AutoCloseable {
 
-    /** A turn takes milliseconds. One of this length never ends, or the machine cannot be used. */
+    /** An event loop iteration takes milliseconds. After this long, the loop is stuck or the host is unusable. */
     private static final long LONGEST_TURN_MS = 30_000;
     private static final long PROBE_TIMEOUT_MS = 800;
     private static final int READ_TIMEOUT_MS = 30_000;

@@ -3,7 +3,10 @@ package dev.seedlog.monitor;
 import dev.seedlog.metric.MetricReport;
 import org.jspecify.annotations.Nullable;
 
-/** The questions of a monitoring system to a node. Any thread but those of its event loops may ask them. */
+/**
+ * Provides a node's metrics and health status to monitoring systems. May be called from any thread except the node's
+ * event loop threads.
+ */
 public interface MonitoredNode {
 
     /** The metrics of the node; null if an event loop does not respond within the time. */

@@ -19,11 +19,12 @@ import javax.management.QueryExp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the metrics of the node to the responses of an MBean server. A new report is made when a client asks and the
- * last one is too old.
+ * A proxy that adds the node's metrics to an MBean server. Metrics are collected on demand, when a client queries them
+ * and the previous report is stale.
  *
- * <p>A registered bean takes kilobytes, and each partition has eleven. So a bean is only registered during a call, in
- * a private server, which gives that call the semantics of JMX. Clients get no notifications of new beans.
+ * <p>A registered MBean uses kilobytes of memory, and each partition has eleven MBeans. An MBean is therefore
+ * registered only for the duration of a call, in a private server that provides standard JMX semantics. Clients are not
+ * notified of new MBeans.
  */
 final class NodeBeans implements InvocationHandler {
     private static final long TIMEOUT_MS = 2_000;

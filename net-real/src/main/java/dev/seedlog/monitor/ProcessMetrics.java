@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The version and start of a node's process, the idle time of its loops and, on Linux, its disk accesses. */
+/** Process-level metrics: version, start time, event loop idle time and, on Linux, disk I/O. */
 public final class ProcessMetrics {
 
     private static final String SERVER = "kafka.server";

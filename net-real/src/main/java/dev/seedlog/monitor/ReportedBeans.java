@@ -19,7 +19,10 @@ import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
-/** One report as JMX beans. A bean is built when it is needed, so a partition costs only its rows and their index. */
+/**
+ * Presents a metrics report as JMX MBeans. MBeans are built on demand, so the only memory used per partition is its
+ * rows in the report and an index of those rows.
+ */
 final class ReportedBeans {
     /** Kafka quotes all other values of tags, also those that JMX allows without. */
     private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w%. \\t-]*");

@@ -12,13 +12,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets scrapes that overlap share one text of the metrics, so that their number decides neither the work of the node
- * nor the memory. It is thread-safe.
+ * Lets concurrent scrapes share one rendered metrics response, so that the node's load and memory use do not grow with
+ * the number of scrapes. Thread-safe.
  */
 final class SharedScrapes {
     private static final long TIMEOUT_MS = 8_000;
     private static final long MAX_SHARED_AGE_NANOS = 1_000_000_000;
-    /** The number of texts in memory. For a further one, the clients of the oldest are disconnected. */
+    /** The maximum number of responses in memory. Beyond this, the oldest response's clients are disconnected. */
     private static final int MAX_TEXTS = 4;
 
     private final MonitoredNode node;
@@ -50,7 +50,7 @@ final class SharedScrapes {
         }
     }
 
-    /** One text of the metrics, and its clients. */
+    /** One rendered metrics response and the clients that share it. */
     final class Scrape {
         private final long startNanos = System.nanoTime();
         private final List<Socket> clients = new ArrayList<>();

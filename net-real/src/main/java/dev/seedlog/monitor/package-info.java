@@ -1,6 +1,6 @@
 /**
- * Shows a node to monitoring systems: over HTTP ({@link dev.seedlog.monitor.MonitorServer}) and by JMX ({@link
- * dev.seedlog.monitor.MetricsMBeanServerBuilder}). No report is made before a client asks.
+ * Exposes a node's metrics and health to monitoring systems over HTTP ({@link dev.seedlog.monitor.MonitorServer}) and
+ * through JMX ({@link dev.seedlog.monitor.MetricsMBeanServerBuilder}). Reports are built only on demand.
  */
 @NullMarked
 package dev.seedlog.monitor;

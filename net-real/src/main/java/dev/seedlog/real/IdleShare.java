@@ -1,6 +1,6 @@
 package dev.seedlog.real;
 
-/** The part of the time for which an event loop sleeps, between two reports that are at least a second apart. */
+/** Measures the fraction of time that an event loop is idle, between reports that are at least one second apart. */
 final class IdleShare {
 
     private static final long SHORTEST_NANOS = 1_000_000_000;

@@ -3,8 +3,9 @@ package dev.seedlog.real;
 import dev.seedlog.base.HostPort;
 
 /**
- * Callbacks of a node, on its own threads. They must not block or exit the process; the thread in {@link
- * RealNode#awaitEnd} can do that. A node ends once: with {@link #fatal} or {@link #stopped()}.
+ * Receives a node's lifecycle events. Callbacks run on the node's threads and must not block or exit the process; leave
+ * that to the thread waiting in {@link RealNode#awaitEnd}. Termination is reported only once, through either
+ * {@link #fatal} or {@link #stopped()}.
  */
 public interface NodeListener {
 

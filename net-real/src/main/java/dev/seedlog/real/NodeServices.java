@@ -5,7 +5,7 @@ import dev.seedlog.real.disk.OpenFiles;
 import dev.seedlog.real.network.NetworkServices;
 
 /**
- * The objects that the shards of a node share.
+ * The services shared by all shards (event loops) of a node.
  *
  * @param lanes threads for flushes and prefetches
  * @param openFiles the open files

@@ -3,7 +3,7 @@ package dev.seedlog.real;
 import dev.seedlog.base.HostPort;
 import org.jspecify.annotations.Nullable;
 
-/** A listener that remembers the events of one run of a node, so that any thread can ask for them. */
+/** Records the lifecycle events from one run of a node, so that any thread can query the node's status. */
 public final class NodeStatus implements NodeListener {
 
     /** The exit status of a node that is running, or was abandoned. */

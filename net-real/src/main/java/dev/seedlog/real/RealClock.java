@@ -2,7 +2,7 @@ package dev.seedlog.real;
 
 import dev.seedlog.env.Clock;
 
-/** The system's clocks at the beginning of the turn. */
+/** The system clocks, sampled once at the start of each event loop iteration. */
 final class RealClock implements Clock {
 
     private long nanoTime;

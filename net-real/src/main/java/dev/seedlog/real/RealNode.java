@@ -31,11 +31,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node in this process, with a thread for each shard.
+ * Runs a node in this process, with one thread per shard (event loop).
  *
- * <p>It ends when all shards have stopped after {@link #stop()}, when one fails ({@link NodeControl#fatal} or an
- * exception), or after {@link #abandon()}. Then all threads end, and sockets and files are closed. The listener is
- * notified, except after {@link #abandon()}.
+ * <p>The node terminates when all shards have stopped after {@link #stop()}, when any shard fails
+ * ({@link NodeControl#fatal} or an exception), or after {@link #abandon()}. All threads then exit, and all sockets and
+ * files are closed. The listener is notified, except after {@link #abandon()}.
  */
 public final class RealNode implements AutoCloseable {
 
@@ -159,7 +159,8 @@ public final class RealNode implements AutoCloseable {
     }
 
     /**
-     * The metrics of all shards; from any other thread. Without one of the shards, totals would go back.
+     * Collects the metrics of all shards. Call from any thread outside the event loops. A slow shard is not omitted,
+     * because counters would then appear to decrease.
      *
      * @param timeoutMs the longest time to wait, as a shard may be in a long turn
      * @return null if a shard does not respond in time
@@ -206,7 +207,7 @@ public final class RealNode implements AutoCloseable {
         return null;
     }
 
-    /** Whether no turn of a shard has taken longer than this, so that the node reacts; from any thread. */
+    /** Whether the node is responsive, meaning that no shard's current turn exceeds this duration. Thread-safe. */
     public boolean isAlive(long longestTurnMs) {
         for (ShardLoop loop : loops) {
             if (loop.turnNanos() > TimeUnit.MILLISECONDS.toNanos(longestTurnMs)) {
@@ -216,7 +217,7 @@ public final class RealNode implements AutoCloseable {
         return true;
     }
 
-    /** Runs a task in the next turn of the first shard; from any thread. An exception of the task ends the node. */
+    /** Runs a task in the first shard's next turn. If the task throws, the node crashes. Thread-safe. */
     public void execute(Runnable task) {
         loops[0].execute(task);
     }
@@ -266,7 +267,10 @@ public final class RealNode implements AutoCloseable {
         return ended.getCount() == 0;
     }
 
-    /** Ends the node as a kill would: each shard after its current turn, without notifying program or listener. */
+    /**
+     * Stops the node as if it were killed. Each shard exits after its current turn, and neither the program nor the
+     * listener is notified.
+     */
     public void abandon() {
         abandoned = true;
         abandonLoops();
@@ -304,11 +308,11 @@ public final class RealNode implements AutoCloseable {
         }
     }
 
-    /** A failure, and the shard whose thread reports it. */
+    /** A fatal error, and the shard thread that reports it. */
     private record Failure(int exitStatus, String message, Thread thread) {
     }
 
-    /** The callbacks of one shard's program. */
+    /** Handles the lifecycle calls made by the program running on one shard. */
     private final class Control implements NodeControl {
         private final ShardLoop loop;
 

@@ -7,13 +7,13 @@ import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.real.network.SocketSettings;
 
 /**
- * The resources of a node.
+ * The thread, buffer, socket and file settings for a node.
  *
- * @param name the name in threads and log lines
+ * @param name the name used in thread names and log lines
  * @param shards the number of event loops
- * @param mailboxSlots the limit of outstanding requests from one shard to another
- * @param receiveSlabBytes the size of a shard's receive buffer, and the limit for each turn
- * @param sendLimitBytes the limit of queued bytes of a connection
+ * @param mailboxSlots the maximum number of outstanding requests from one shard to another
+ * @param receiveSlabBytes the size of a shard's receive buffer, which also limits the input per event loop iteration
+ * @param sendLimitBytes the maximum number of bytes queued per connection
  * @param flushThreads the number of threads for flushes
  * @param sockets the socket options
  * @param fileAccess the permissions of new files and directories
@@ -45,10 +45,10 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
                 SocketSettings.DEFAULT, FileAccess.OWNER);
     }
 
-    /** The resources that a configuration asks for on this machine. */
+    /** Derives the options from a node's configuration and this host's resources. */
     public static RealNodeOptions of(NodeConfig node) {
         Config config = node.config();
-        // Without seedlog.shards, the number of shards follows the machine.
+        // Without seedlog.shards, the number of shards depends on the host.
         return named("node-" + node.nodeId())
                 .withShards(node.shards().orElseGet(RealNodeOptions::shardsOfThisMachine))
                 .withFileAccess(FileAccess.of(config))
@@ -57,7 +57,7 @@ public record RealNodeOptions(String name, int shards, int mailboxSlots, int rec
                         config.getInt(BrokerConfigKeys.SOCKET_LISTEN_BACKLOG_SIZE)));
     }
 
-    /** The default number of shards: half of the cores of a small machine, or all but two; fewer with a small heap. */
+    /** The default shard count: half the cores on a small host, otherwise all but two; fewer if the heap is small. */
     private static int shardsOfThisMachine() {
         int cores = Runtime.getRuntime().availableProcessors();
         int ofCores = cores > SMALL_MACHINE_CORES ? cores - 2 : cores / 2;

@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
- * The mailboxes of a shard. Each ordered pair of shards has one queue for requests and replies, which keeps their
- * order.
+ * Passes messages between one shard and the node's other shards. Each ordered pair of shards has a single queue
+ * (mailbox) for both requests and replies, which preserves their order.
  *
- * <p>A shard has at most {@code slots} outstanding requests to another one. So a queue has at most {@code slots}
- * requests and {@code slots} replies, and always has room for both.
+ * <p>A shard may have at most {@code slots} outstanding requests to any other shard. A queue therefore holds at most
+ * {@code slots} requests and {@code slots} replies, and never overflows.
  */
 final class RealShards implements Shards {
 
@@ -137,7 +137,7 @@ final class RealShards implements Shards {
         }
     }
 
-    /** The two mailboxes between this shard and another. */
+    /** The inbound and outbound queues between this shard and one other shard. */
     private static final class Route {
         private final OneToOneConcurrentArrayQueue<Object> out;
         private final OneToOneConcurrentArrayQueue<Object> in;

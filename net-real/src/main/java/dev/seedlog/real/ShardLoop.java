@@ -29,8 +29,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loop of a shard, on its own thread. It sleeps in its selector until a socket, a helper thread, another
- * shard or a timer wakes it. Then it runs a turn as described in {@link ShardProgram}. It never spins.
+ * A shard's event loop, which runs on a dedicated thread. The loop blocks in its selector until it is woken by a
+ * socket, a helper thread, another shard or a timer. It then runs one iteration, called a turn, as described in
+ * {@link ShardProgram}. The loop never busy-waits.
  */
 final class ShardLoop {
 

@@ -3,7 +3,7 @@ package dev.seedlog.real;
 import dev.seedlog.env.RandomSource;
 import java.nio.ByteBuffer;
 
-/** Unpredictable random numbers of the operating system, which are read in blocks. */
+/** Provides unpredictable random numbers, which are read from the operating system in blocks. */
 public final class SystemRandom implements RandomSource {
 
     private static final int BLOCK_BYTES = 512;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The results of helper threads for a shard, until the right phase of its turn. */
+/** Queues callbacks from helper threads until the shard runs them in the appropriate phase of its event loop. */
 public final class Inbox {
 
     private final ConcurrentLinkedQueue<Runnable> posted = new ConcurrentLinkedQueue<>();

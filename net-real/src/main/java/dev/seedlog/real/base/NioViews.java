@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
 /**
- * Views of Agrona buffers for NIO. They are kept and reused, one for each position in a gathered write, because the
- * buffers are nearly always the same.
+ * Caches {@code ByteBuffer} views of Agrona buffers for NIO calls. One view is cached for each position in a gathering
+ * write, because successive writes nearly always use the same buffers.
  */
 public final class NioViews {
 

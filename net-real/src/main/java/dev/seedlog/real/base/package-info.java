@@ -1,4 +1,7 @@
-/** Tools of disk and network: threads for blocking tasks, the way back to a shard, and views for NIO. */
+/**
+ * Utilities shared by the disk and network code: helper threads for blocking tasks, delivery of their results to a
+ * shard's event loop, and NIO buffer views.
+ */
 @NullMarked
 package dev.seedlog.real.base;
 

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The boot id of the machine, which Linux provides. */
+/** The host's boot id, as provided by Linux. */
 final class BootId {
 
     /** The boot id; empty on other systems. */

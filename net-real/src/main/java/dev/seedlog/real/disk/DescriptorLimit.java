@@ -6,7 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The number of file descriptors that this process may have open. The JVM raises it to the hard limit at its start. */
+/** The number of file descriptors that this process may have open. The JVM raises it to the hard limit at startup. */
 final class DescriptorLimit {
     static final int VALUE = (int) Math.min(Integer.MAX_VALUE, read());
 

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A flush of a directory. Requests before its start share it, because thousands of logs may be in one directory. */
+/**
+ * A directory fsync that is shared by all requests made before it starts. Batching matters because one directory may
+ * contain thousands of partition logs.
+ */
 final class DirectoryFlush {
 
     private final Path at;

@@ -9,7 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Converts exceptions of the JDK to disk errors. */
+/** Converts JDK exceptions to disk errors. */
 public final class DiskErrors {
 
     private DiskErrors() {

@@ -7,10 +7,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads for flushes and prefetches. All flushes of a file use the same thread, so they end in order. Prefetches
- * have their own threads and do not wait for flushes.
+ * The helper threads for flushes and prefetches. All flushes of a file use the same thread (lane), so they complete in
+ * order. Prefetches use separate threads and do not wait for flushes.
  *
- * <p>The threads start with their first task. They are never interrupted, because that would close the file.
+ * <p>The threads start on first use. They are never interrupted, because that would close the file.
  */
 public final class DiskLanes {
 

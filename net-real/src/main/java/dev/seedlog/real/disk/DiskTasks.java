@@ -4,7 +4,10 @@ import dev.seedlog.real.base.Inbox;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The flushes and prefetches of a shard. They run on helper threads, and their results return to the disk phase. */
+/**
+ * Runs a shard's flushes and prefetches on helper threads, and delivers the results in the disk phase of the shard's
+ * event loop.
+ */
 public final class DiskTasks {
 
     private final DiskLanes lanes;

@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The permissions of the files and directories that a node creates ({@code seedlog.file.access}). They are set with the
- * creation, so no other user can open a file before. The process's umask can only remove permissions. Existing files
- * keep theirs.
+ * The permissions for files and directories that a node creates ({@code seedlog.file.access}). Permissions are set at
+ * creation, so there is no window in which another user could open the file. The process's umask can only remove
+ * permissions. Existing files are not changed.
  */
 public enum FileAccess {
     /** Only the node's user has access. */

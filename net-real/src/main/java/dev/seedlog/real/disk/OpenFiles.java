@@ -3,7 +3,7 @@ package dev.seedlog.real.disk;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The open files of a node. They are closed after a failure, so that no lock remains in the process. */
+/** Tracks a node's open files so that they can be closed after a failure, leaving no file locks in the process. */
 public final class OpenFiles {
 
     /** An open file, a lock, or a spare descriptor. */

@@ -9,8 +9,9 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads file ranges into the page cache; each helper thread has one. On Linux they are sent to the null device, which
- * copies nothing (4 MiB in 0.3 ms instead of 3 ms). On other systems they are read.
+ * Loads file ranges into the page cache. Each helper thread has its own instance. On Linux, the range is transferred to
+ * the null device, which avoids copying (0.3 ms instead of 3 ms for 4 MiB). On other systems, the range is read
+ * normally.
  */
 final class PageWarmer {
 

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file lock of the operating system, held while its file is open.
+ * An operating system file lock, held for as long as the file is open.
  *
- * <p>POSIX releases the locks of a process when it closes any descriptor of the file. So another node in this process
- * must not even open a locked file. This class remembers the locked files.
+ * <p>POSIX releases a process's locks on a file when the process closes any descriptor for that file. Another node in
+ * the same process must therefore not even open a locked file, so this class tracks which files are locked.
  */
 final class RealDiskLock implements DiskLock, OpenFiles.Entry {
 

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A range of a file. Other shards may send it, so its reference count is atomic, and a lock protects it from
- * truncations.
+ * A byte range of a real file. Any shard may send the region, so the reference count is atomic, and a lock guards
+ * against concurrent truncation.
  */
 public final class RealFileRegion implements FileRegion {
 

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The channel of an open file, for all threads. It is closed after the file was closed and all its regions, flushes and
- * prefetches have ended.
+ * A file channel shared between threads. The channel stays open until the file has been closed, all its regions have
+ * been released, and all its flushes and prefetches have completed.
  */
 final class SharedFile implements OpenFiles.Entry {
 

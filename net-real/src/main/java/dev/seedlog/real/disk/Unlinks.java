@@ -10,12 +10,13 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes files without waiting for their pages and blocks. The kernel frees those in the call that drops the last
- * reference, which takes long for a whole segment. So a large file stays open until a helper thread closes it.
+ * Deletes files without waiting for the kernel to free their cached pages and disk blocks. The kernel does that work in
+ * the system call that drops the last reference, which is slow for a full segment. A large file is therefore kept open
+ * during deletion, and a helper thread closes it afterwards.
  */
 final class Unlinks {
     private static final long LARGE_BYTES = 4L << 20;
-    /** The limit of descriptors that wait. Further files are freed by the calling shard. */
+    /** The maximum number of descriptors waiting to be closed. Additional files are freed by the calling shard. */
     private static final int MAX_WAITING = 16;
 
     private final ThreadPoolExecutor closer;
@@ -24,7 +25,7 @@ final class Unlinks {
         this.closer = closer;
     }
 
-    /** Removes the name at once; from any shard. */
+    /** Unlinks the file immediately. May be called from any shard. */
     void delete(Path path) throws IOException {
         FileChannel last = closer.getQueue().size() < MAX_WAITING ? openIfLarge(path) : null;
         try {

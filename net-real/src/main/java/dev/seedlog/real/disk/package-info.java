@@ -1,7 +1,7 @@
 /**
- * Files of the operating system. {@link dev.seedlog.real.disk.RealDisk} opens them for one shard, and {@link
- * dev.seedlog.real.disk.DiskTasks} runs its flushes and prefetches on other threads. A {@link
- * dev.seedlog.real.disk.RealFileRegion} can be sent by any shard.
+ * Disk access through the real file system. {@link dev.seedlog.real.disk.RealDisk} opens files for one shard, and
+ * {@link dev.seedlog.real.disk.DiskTasks} runs the shard's flushes and prefetches on helper threads. A
+ * {@link dev.seedlog.real.disk.RealFileRegion} can be sent by any shard.
  */
 @NullMarked
 package dev.seedlog.real.disk;

@@ -9,7 +9,7 @@ import java.nio.channels.SocketChannel;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the host of an outgoing connection, and tries one of its addresses after another. */
+/** Resolves the host name for an outgoing connection, and tries each resolved address in sequence. */
 final class ConnectAttempts {
 
     private final ShardSockets sockets;
@@ -23,7 +23,9 @@ final class ConnectAttempts {
         this.remote = remote;
     }
 
-    /** Resolves the host. {@code then} runs at once if that needs no DNS, else in a later network phase. */
+    /**
+     * Resolves the host. {@code then} runs immediately if no DNS lookup is needed, otherwise in a later network phase.
+     */
     void resolve(Runnable then) {
         InetAddress[] literal = HostNames.withoutLookup(remote.host());
         if (literal == null) {

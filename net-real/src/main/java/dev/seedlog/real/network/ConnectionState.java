@@ -15,8 +15,8 @@ enum ConnectionState {
     /** Closed by this side, while queued bytes are being sent. */
     DRAINING,
     /**
-     * Everything was sent. Further input is discarded until the peer closes the connection, because closing it with
-     * unread input would cause a reset, which may destroy sent data.
+     * Everything was sent. Any additional input is discarded until the peer closes the connection, because closing it
+     * with unread input would cause a reset, which may destroy sent data.
      */
     LINGERING,
     /** Closed by the peer or the network; the handler is called in the next network phase. */

@@ -15,7 +15,7 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.ThreadPoolExecutor;
 import javax.net.ssl.HttpsURLConnection;
 
-/** Reads small documents from files and web addresses, on a thread that starts with the first one. */
+/** Reads small documents from files and web URLs on a background thread, which starts on first use. */
 final class Documents {
 
     private static final int MAX_BYTES = 1024 * 1024;
@@ -44,7 +44,7 @@ final class Documents {
         }, inbox, handler);
     }
 
-    /** Sends what a request has besides its address. */
+    /** Supplies the parts of an HTTP request other than the URL. */
     private interface Request {
         void send(URLConnection connection) throws IOException;
     }

@@ -25,7 +25,7 @@ final class HostNames {
         thread = HelperThreads.single(nodeName + "-names");
     }
 
-    /** The full name of this machine; localhost if DNS does not know it. */
+    /** This host's fully qualified name, or localhost if DNS cannot resolve it. */
     static String ofThisMachine() {
         try {
             return InetAddress.getLocalHost().getCanonicalHostName();

@@ -10,7 +10,7 @@ import java.net.ConnectException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
 
-/** Converts exceptions of the JDK to network errors. */
+/** Converts JDK exceptions to network errors. */
 final class NetworkErrors {
 
     private NetworkErrors() {

@@ -4,7 +4,7 @@ import dev.seedlog.real.disk.FileAccess;
 import dev.seedlog.real.store.ObjectStores;
 import dev.seedlog.real.tls.TlsContexts;
 
-/** The network objects that the shards of a node share. */
+/** The network services shared by all shards of a node. */
 public final class NetworkServices {
 
     private final HostNames names;

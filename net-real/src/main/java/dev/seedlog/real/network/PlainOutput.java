@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** Output without encryption. The kernel sends file regions without a copy. */
+/** Writes unencrypted output to a socket, using zero-copy transfer for file regions. */
 final class PlainOutput implements SocketOutput {
 
     private final SocketChannel channel;

@@ -19,8 +19,9 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP connection. It is read at most once per turn, and written once at its end. Events outside of the network phase,
- * such as a failed write, are reported in the next one.
+ * A TCP connection. The socket is normally read at most once per event loop iteration, and written once when the
+ * iteration ends. Events that occur outside the network phase, such as a failed write, are reported in the next network
+ * phase.
  */
 class RealConnection implements Connection, SelectableConnection {
 
@@ -249,7 +250,7 @@ class RealConnection implements Connection, SelectableConnection {
         read();
     }
 
-    /** Whether input can wait for the next turn, when the receive buffer has more room. */
+    /** Whether input can wait for the next turn, when the receive buffer has more free space. */
     boolean slabIsFull() {
         return targetLeft == 0 && buffers.slab().full();
     }

@@ -56,7 +56,7 @@ final class RealListener implements Listener, Selectable {
                 accepted = channel.accept();
             } catch (IOException e) {
                 // Probably no file descriptors are left. Without a pause, the selector would report the connection
-                // again at once.
+                // again immediately.
                 LOG.warn("Accepting a connection at {} failed; retrying", boundTo(), e);
                 key.interestOps(0);
                 pause.startIn(PAUSE_NANOS);

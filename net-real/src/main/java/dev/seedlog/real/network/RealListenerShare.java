@@ -7,7 +7,7 @@ import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
-/** A shard's share of the connections of another shard's listener. */
+/** Lets a shard serve some of the connections that another shard's listener accepts. */
 final class RealListenerShare implements Listener, SharedListener.Share {
 
     private final SharedListener shared;

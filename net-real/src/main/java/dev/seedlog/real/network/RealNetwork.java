@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** The network of a shard: creates its listeners and connections. */
+/** Gives one shard access to the real network. Creates the shard's listeners and connections. */
 public final class RealNetwork implements Network {
 
     private final ShardSockets sockets;

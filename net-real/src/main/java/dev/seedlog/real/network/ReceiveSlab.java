@@ -7,8 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The receive buffer of a shard. In each turn, connections are read into it one after the other. Data that does not fit
- * waits in the kernel for the next turn.
+ * A shard's receive buffer. In each event loop iteration, data from the shard's connections is read into consecutive
+ * parts of the buffer. Data that does not fit stays in the kernel until the next iteration.
  */
 final class ReceiveSlab {
 
@@ -49,7 +49,7 @@ final class ReceiveSlab {
         return memory.capacity() - used;
     }
 
-    /** A view of the room. {@link #filled()} takes what was put there. */
+    /** A view of the free space. Call {@link #filled()} after writing to the view. */
     ByteBuffer room() {
         return memory.limit(memory.capacity()).position(used);
     }

@@ -3,7 +3,7 @@ package dev.seedlog.real.network;
 import dev.seedlog.env.CloseReason;
 import org.jspecify.annotations.Nullable;
 
-/** A file region cannot be sent, so its response is incomplete and the connection must be closed. */
+/** Thrown when a file region cannot be sent. The response is then incomplete, so the connection must be closed. */
 final class RegionFailure extends Exception {
 
     private static final long serialVersionUID = 1L;

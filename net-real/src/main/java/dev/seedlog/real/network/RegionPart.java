@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.real.disk.RealFileRegion;
 import org.jspecify.annotations.Nullable;
 
-/** A file region to send; reused. */
+/** A file region in a connection's send queue. Instances are reused. */
 final class RegionPart extends SendPart {
 
     private @Nullable RealFileRegion region;

@@ -1,6 +1,6 @@
 package dev.seedlog.real.network;
 
-/** The owner of a selection key. */
+/** Handles the readiness events for an NIO selection key. */
 interface Selectable {
 
     /** These operations are possible. An error shows when they are tried. */

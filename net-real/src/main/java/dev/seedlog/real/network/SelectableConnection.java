@@ -1,6 +1,6 @@
 package dev.seedlog.real.network;
 
-/** A connection with work for a phase of the turn, which it has announced to {@link ShardSockets}. */
+/** A connection that can ask {@link ShardSockets} to call it back in a particular event loop phase. */
 interface SelectableConnection extends Selectable {
 
     /** Runs the callbacks that waited for this network phase. */

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
 /**
- * The send buffers of a shard. The output of a turn is copied into the current chunk. Most of it is sent at the end of
- * the turn, so the same chunk, which is in the processor's cache, is used again. A chunk with unsent bytes stays with
- * them, and another one is used.
+ * A shard's pool of send buffers (chunks). Output is copied into the current chunk. Most output is sent at the end of
+ * the same event loop iteration, so the chunk can be reused while it is still in the CPU cache. If a chunk fills up
+ * with unsent bytes, it is retained until they are sent, and another chunk takes new output.
  */
 final class SendArena {
 
@@ -36,7 +36,7 @@ final class SendArena {
         return usedChunks > CROWDED_CHUNKS;
     }
 
-    /** A chunk with room for so many bytes. */
+    /** Returns a chunk with at least this much free space. */
     SendChunk withRoom(int bytes) {
         if (current.room() < bytes) {
             usedChunks++;

@@ -6,7 +6,7 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A direct buffer with the output of several connections. It is reused when all its parts were sent. */
+/** A direct buffer that holds output for several connections. The buffer is reused once all its parts are sent. */
 final class SendChunk {
 
     private final ByteBuffer memory;
@@ -66,7 +66,10 @@ final class SendChunk {
         BufferUtil.free(memory);
     }
 
-    /** Bytes of one connection. The position of the view is the number of bytes sent. The chunk reuses it. */
+    /**
+     * A range of the chunk that holds output for one connection. The view's position is the number of bytes already
+     * sent. The chunk reuses instances.
+     */
     final class Part extends SendPart {
 
         private final ByteBuffer view;
@@ -89,7 +92,7 @@ final class SendChunk {
             return view.limit() == used;
         }
 
-        /** Appends bytes, for which the chunk has room. */
+        /** Appends bytes, which must fit in the chunk. */
         void append(DirectBuffer source, int offset, int lengthBytes) {
             buffer.putBytes(used, source, offset, lengthBytes);
             used += lengthBytes;

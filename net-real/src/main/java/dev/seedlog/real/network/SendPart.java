@@ -1,6 +1,6 @@
 package dev.seedlog.real.network;
 
-/** A part of a connection's output. */
+/** An entry in a connection's send queue. */
 abstract class SendPart {
 
     /** The number of bytes left to send. */

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The output of a connection: bytes in chunks, and file regions. */
+/** A connection's unsent output, consisting of buffered bytes and file regions. */
 final class SendQueue {
 
     private static final int GATHERED_BYTES = 256 * 1024;
@@ -45,7 +45,7 @@ final class SendQueue {
         return queuedBytes;
     }
 
-    /** The memory of the queue. A few bytes that the socket does not take can keep a whole chunk. */
+    /** The memory that the queue retains. A few unsent bytes can pin an entire chunk. */
     long memoryBytes() {
         return copiedBytes + (long) keptChunks * SendArena.CHUNK_BYTES + (long) count * PART_BYTES;
     }

@@ -20,13 +20,16 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The selector of a shard, the connections that wait for a phase of its turn, and what all its sockets share. */
+/**
+ * Drives a shard's socket I/O. Holds the selector, the connections waiting for each event loop phase, and the resources
+ * shared by all the shard's sockets.
+ */
 public final class ShardSockets {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardSockets.class);
     /**
-     * The limit of closed connections that still send. Each has a descriptor and a send queue that no budget counts,
-     * and a client without a password gets one for each failed login.
+     * The maximum number of closed connections that may still be sending. Each holds a descriptor and a send queue
+     * outside any budget, and a client without a password creates such a connection with every failed authentication.
      */
     private static final int MAX_CLOSING = 16;
 
@@ -53,7 +56,7 @@ public final class ShardSockets {
     private boolean inInput;
     private long turn;
     private int closing;
-    /** The closing connections that may be given up, the oldest first. */
+    /** The closing connections that may be dropped, oldest first. */
     private final Set<SelectableConnection> expendable = new LinkedHashSet<>();
 
     /**
@@ -137,7 +140,7 @@ public final class ShardSockets {
         return closing > 0;
     }
 
-    /** Closes everything at once. */
+    /** Closes everything immediately. */
     public void abandon() throws IOException {
         for (SelectionKey key : selector.keys()) {
             ((Selectable) key.attachment()).abandon();

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** An address at which a node listens, and the shards that get its connections. */
+/** Distributes the connections accepted at one listener address among the node's shards. */
 final class SharedListener {
 
-    /** A shard's share of the connections. */
+    /** A shard that receives some of the listener's connections. */
     interface Share {
 
         /** Passes a connection to the shard, from the listener's thread. */

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** The listeners of a node, and accepted connections on their way to other shards. */
+/** Tracks a node's listeners, and the accepted connections that are being handed over to other shards. */
 final class SharedListeners {
 
     private final Map<HostPort, SharedListener> bound = new ConcurrentHashMap<>();

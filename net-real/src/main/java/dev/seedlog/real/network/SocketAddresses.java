@@ -4,7 +4,7 @@ import dev.seedlog.base.HostPort;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
-/** Converts the addresses of sockets. */
+/** Converts JDK socket addresses to {@code HostPort}. */
 final class SocketAddresses {
 
     static final HostPort UNKNOWN = new HostPort("0.0.0.0", 0);

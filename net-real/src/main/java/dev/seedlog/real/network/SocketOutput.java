@@ -4,7 +4,7 @@ import dev.seedlog.real.disk.RealFileRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The way of a connection's output to its socket: as it is, or encrypted. */
+/** Writes a connection's output to its socket, either as plaintext or encrypted. */
 interface SocketOutput {
 
     /**

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * @param sendBufferBytes {@code socket.send.buffer.bytes}; -1 for the system's default
  * @param receiveBufferBytes {@code socket.receive.buffer.bytes}; -1 for the system's default
  * @param backlog {@code socket.listen.backlog.size}
- * @param handshakeNanos the time limit of a TLS handshake, from its first byte on
+ * @param handshakeNanos the TLS handshake timeout, measured from the first byte
  */
 public record SocketSettings(int sendBufferBytes, int receiveBufferBytes, int backlog, long handshakeNanos) {
 

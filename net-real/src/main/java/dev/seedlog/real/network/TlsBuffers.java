@@ -5,12 +5,12 @@ import java.util.ArrayDeque;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The buffers with which a shard encrypts and decrypts. Encrypted bytes are on the heap, where the JDK's ciphers work
- * in place; for others they would copy them.
+ * A shard's buffers for TLS encryption and decryption. Encrypted data is kept in heap buffers, because the JDK's
+ * ciphers process heap buffers in place but copy direct buffers.
  */
 final class TlsBuffers {
 
-    /** The room for one encrypted record. */
+    /** The buffer size for one encrypted TLS record. */
     static final int RECORD_BYTES = 17 * 1024;
 
     private static final int RECEIVED_BYTES = 128 * 1024;

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** A TCP connection with TLS. Its handler gets and sends plain bytes, and messages wait for the handshake. */
+/**
+ * A TCP connection secured with TLS. The handler sends and receives plaintext. Outgoing messages are queued until the
+ * handshake completes.
+ */
 final class TlsConnection extends RealConnection {
 
     private static final long ALERT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -111,8 +114,8 @@ final class TlsConnection extends RealConnection {
     }
 
     /**
-     * Whether the handshake has begun or may begin. While the handler of an accepted connection has paused reads and
-     * sends nothing, it does not begin: limits on the connection rate limit handshakes too (KIP-612).
+     * Whether the handshake has started or may start. On an accepted connection, the handshake is deferred while the
+     * handler has paused reads and sends nothing, so that connection rate limits also limit handshakes (KIP-612).
      */
     private boolean mayHandshake() {
         return requireTls().isStarted() || super.wantsInput() || queuedBytes() > 0;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** Explains the JDK's exceptions about TLS, and names the setting that decides. */
+/** Translates the JDK's TLS exceptions into explanations that name the relevant setting. */
 final class TlsErrors {
 
     private TlsErrors() {

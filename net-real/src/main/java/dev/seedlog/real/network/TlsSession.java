@@ -19,10 +19,11 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS on one connection. The shard encrypts and decrypts; the slow steps of a handshake run on other threads.
+ * The TLS state of one connection. Encryption and decryption run on the shard's thread, while slow handshake steps run
+ * on helper threads.
  *
- * <p>An accepted connection gets its engine with the first byte, so a client that sends nothing costs no more than one
- * without TLS.
+ * <p>For an accepted connection, the {@code SSLEngine} is created only when the first byte arrives. A client that sends
+ * nothing therefore costs no more than a plaintext client.
  */
 final class TlsSession implements SocketOutput {
 
@@ -68,7 +69,7 @@ final class TlsSession implements SocketOutput {
         this.unsent = new SendQueue(buffers.unsent());
     }
 
-    /** Begins the handshake as the client of {@code peer}. */
+    /** Starts the handshake as the client of {@code peer}. */
     void connect(HostPort peer) throws SSLException {
         engine = context.clientEngine(peer);
         engine.beginHandshake();
@@ -80,7 +81,7 @@ final class TlsSession implements SocketOutput {
         return open;
     }
 
-    /** Whether the handshake has begun. */
+    /** Whether the handshake has started. */
     boolean isStarted() {
         return engine != null;
     }
@@ -119,7 +120,7 @@ final class TlsSession implements SocketOutput {
      *
      * @param target the preferred destination
      * @param wanted whether decrypted bytes are accepted; otherwise only the handshake continues
-     * @param maxBytes the limit for the rest; a whole record is read in any case
+     * @param maxBytes the limit for the rest; a complete record is read regardless
      * @return the number of bytes in {@code target}
      * @throws SSLException if the peer violates the protocol or is not trusted
      * @throws IOException if the connection failed
@@ -363,7 +364,7 @@ final class TlsSession implements SocketOutput {
         return sent;
     }
 
-    /** The engine, once the handshake has begun. */
+    /** The engine, once the handshake has started. */
     private SSLEngine requireEngine() {
         return requireNonNull(engine);
     }

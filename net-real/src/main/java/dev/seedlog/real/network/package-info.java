@@ -1,7 +1,7 @@
 /**
  * TCP connections, with and without TLS. {@link dev.seedlog.real.network.RealNetwork} creates the listeners and
- * connections of a shard, and {@link dev.seedlog.real.network.ShardSockets} calls them in each turn. Output waits in a
- * send queue until the end of the turn.
+ * connections of a shard, and {@link dev.seedlog.real.network.ShardSockets} drives them in each event loop iteration
+ * (turn). Output waits in a send queue until the end of the turn.
  */
 @NullMarked
 package dev.seedlog.real.network;

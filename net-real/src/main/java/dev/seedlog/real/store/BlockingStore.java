@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * The requests of an {@link dev.seedlog.env.store.ObjectStore} as blocking calls, for valid keys and prefixes. Several
- * threads call it at once. A call throws a {@link StoreException} if it fails, and is interrupted at its timeout.
+ * The blocking counterpart of {@link dev.seedlog.env.store.ObjectStore}. Callers must pass valid keys and prefixes.
+ * Methods are called concurrently from several threads, throw {@link StoreException} on failure, and are interrupted on
+ * timeout.
  */
 public interface BlockingStore {
     /**
-     * The most bytes to pass to a file or socket at once. The JDK copies them to a direct buffer, which it allocates
-     * anew for each call above {@code jdk.nio.maxCachedBufferSize}.
+     * The maximum number of bytes to pass to a file or socket in one call. The JDK copies them to a direct buffer,
+     * which it allocates anew for each call above {@code jdk.nio.maxCachedBufferSize}.
      */
     int MAX_IO_BYTES = 64 * 1024;
 
@@ -31,7 +32,7 @@ public interface BlockingStore {
 
     void delete(String key);
 
-    /** The bytes at the beginning of an array, and the version of their object. */
+    /** The result of a read: the first {@code sizeBytes} bytes of the array, and the object's version. */
     record Range(byte[] array, int sizeBytes, String version) {
     }
 

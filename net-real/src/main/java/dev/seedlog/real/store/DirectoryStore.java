@@ -31,10 +31,10 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 
 /**
- * An object store in a directory, which several processes may share. An object is the file with its key as the path,
- * and its version is the SHA-256 of its content.
+ * An object store backed by a directory, which several processes may share. Each object is a file whose path is the
+ * object key. An object's version is the SHA-256 of its content.
  *
- * <p>A writer flushes a temporary file, and renames it while it has the lock of the object. Readers need no lock.
+ * <p>A writer flushes a temporary file, and renames it while holding the object's lock. Readers need no lock.
  */
 final class DirectoryStore implements BlockingStore {
     /** The suffix of the temporary file of a put. Only the owner of the object's lock may touch that file. */
@@ -256,7 +256,7 @@ final class DirectoryStore implements BlockingStore {
         return new StoreException(kind, String.valueOf(failure.getMessage()));
     }
 
-    /** An upload into a temporary file. Any process aborts it by deleting that file. */
+    /** An upload into a temporary file. Any process can abort the upload by deleting that file. */
     private final class FileUpload implements Upload {
         private final Path object;
         private final Path temporary;
@@ -274,7 +274,7 @@ final class DirectoryStore implements BlockingStore {
                         : files.create(temporary)) {
                     hasParts = true;
                     appendTo(channel, temporary, part);
-                    // One flush of a whole segment could exceed the timeout of the last request.
+                    // Flushing an entire segment in one call could exceed the timeout of the last request.
                     channel.force(true);
                 }
             });

@@ -55,7 +55,7 @@ public final class ObjectStores {
         return writes;
     }
 
-    /** The store at a location; on a helper thread. */
+    /** Opens the object store at a location. Called on a helper thread. */
     BlockingStore open(ObjectStoreConfig config) {
         if (config.url().startsWith(FILE_SCHEME + "/")) {
             return directories.computeIfAbsent(config.url(),

@@ -5,9 +5,11 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Reuses the arrays of large reads. New ones would outlive a collection of the young heap, and cause full ones.
+ * Pools the byte arrays for large object store reads. Newly allocated arrays would survive young-generation garbage
+ * collections and cause full collections.
  *
- * <p>No budget counts the free arrays, so the collector may take them. Those in the old heap last until it is full.
+ * <p>Free arrays do not count against any memory budget, so they are weakly referenced and may be collected. Arrays in
+ * the old generation remain available until that generation fills up.
  */
 final class ReadArrays {
     private static final int MIN_BYTES = 256 * 1024;

@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A location of an object store for one shard. Results arrive in the shard's network phase. */
+/**
+ * Gives one shard asynchronous access to an object store location. Results are delivered in the network phase of the
+ * shard's event loop.
+ */
 public final class RealObjectStore implements ObjectStore {
     /** The limit of S3. A directory has it too, so that both get the same requests. */
     private static final int MIN_PART_BYTES = 5 * 1024 * 1024;
@@ -115,7 +118,10 @@ public final class RealObjectStore implements ObjectStore {
         }
     }
 
-    /** An upload whose calls exclude each other, because an abort may overtake a part or find it running. */
+    /**
+     * An upload whose calls are mutually exclusive, because an abort may run before or during a previously submitted
+     * part upload.
+     */
     private final class Upload implements ObjectUpload {
         private final String key;
         private boolean isUsed;

@@ -13,8 +13,9 @@ import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads {@code seedlog-s3} and the AWS SDK. A program that embeds a node has them on its class path. The launcher names
- * their folder in the property {@code seedlog.s3.path} instead, so that a start does not have to open their jars.
+ * Loads {@code seedlog-s3} and the AWS SDK. An application that embeds a node puts them on its class path. The launcher
+ * script instead passes their directory in the {@code seedlog.s3.path} property, so that the jars need not be opened at
+ * startup.
  */
 final class S3Module {
     private static final String PATH_PROPERTY = "seedlog.s3.path";

@@ -2,10 +2,10 @@ package dev.seedlog.real.store;
 
 import dev.seedlog.base.config.ObjectStoreConfig;
 
-/** The service that the module {@code seedlog-s3} provides. Each node has an instance of its own. */
+/** The service interface that the {@code seedlog-s3} module implements. Each node has its own instance. */
 public interface S3Provider {
     /**
-     * The store at an {@code s3://} location. It may block.
+     * Opens the object store at an {@code s3://} location. May block.
      *
      * @throws StoreException if the configuration cannot work
      */

@@ -2,7 +2,7 @@ package dev.seedlog.real.store;
 
 import dev.seedlog.env.store.StoreError;
 
-/** The failure of a call to a {@link BlockingStore}. Its message is one line without secrets. */
+/** Thrown when a {@link BlockingStore} call fails. The message is a single line and contains no secrets. */
 public final class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

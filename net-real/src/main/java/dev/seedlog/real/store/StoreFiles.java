@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The folders and locks of a {@link DirectoryStore}, which other processes change at the same time. A folder only
- * exists while it has files. The names of files that are not objects contain a {@code ~}, which no key does.
+ * Manages the directories and locks of a {@link DirectoryStore}, which other processes may modify concurrently. A
+ * directory exists only while it contains files. Files that are not objects have a {@code ~} in their name, a character
+ * that never occurs in object keys.
  */
 final class StoreFiles {
     /** Separates the name of an object from the suffix of a file that belongs to it. */

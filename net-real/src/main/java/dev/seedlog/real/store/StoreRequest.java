@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A blocking call that a shard waits for. A timer of the shard ends the wait, whether the call is queued or running.
+ * Runs a blocking object store call on a helper thread on behalf of a shard. A timer on the shard enforces the timeout,
+ * whether the call is still queued or already running.
  *
  * @param <T> the result of the call
  */

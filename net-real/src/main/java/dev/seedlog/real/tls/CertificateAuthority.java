@@ -15,8 +15,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Issues certificates for a cluster on this machine, and for tests. The JDK's keytool does the work. A real cluster
- * should get its certificates from an authority of its own.
+ * Issues certificates for local clusters and tests, using the JDK's keytool. A production cluster should use its own
+ * certificate authority.
  */
 public final class CertificateAuthority {
 
@@ -53,7 +53,7 @@ public final class CertificateAuthority {
      *
      * @param alias the name of the entry, unique in this authority
      * @param distinguishedName such as {@code CN=alice}
-     * @param options further options of {@code keytool -genkeypair}, such as {@code -ext san=dns:localhost}
+     * @param options additional options for {@code keytool -genkeypair}, such as {@code -ext san=dns:localhost}
      * @throws IOException if keytool fails
      */
     public Issued issue(String alias, String distinguishedName, String... options) throws IOException {
@@ -113,7 +113,7 @@ public final class CertificateAuthority {
      * A certificate with its key.
      *
      * @param key the private key
-     * @param chain the certificate, followed by that of the authority
+     * @param chain the certificate, followed by the CA certificate
      */
     public record Issued(PrivateKey key, List<Certificate> chain) {
 

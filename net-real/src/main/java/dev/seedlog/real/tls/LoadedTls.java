@@ -17,18 +17,18 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys and certificates of one configuration at one moment, ready for use.
+ * A ready-to-use snapshot of the keys and certificates loaded from one TLS configuration.
  *
  * @param config the configuration
- * @param keys the store with the own key
- * @param trusted the store with trusted certificates
- * @param own the own certificates
- * @param context makes the engines
+ * @param keys the key store
+ * @param trusted the trust store
+ * @param own the certificates in the key store
+ * @param context creates the TLS engines
  */
 record LoadedTls(TlsConfig config, StoreFile keys, StoreFile trusted, OwnCertificates own, SSLContext context) {
 
     /**
-     * Reads the stores.
+     * Reads the key store and the trust store.
      *
      * @throws GeneralSecurityException if they cannot be used
      * @throws IOException if they cannot be read; the message names the store

@@ -13,17 +13,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names in the certificates of a key store. A certificate that replaces another one while the node runs must have
- * the same names, unless the configuration allows a change: clients and ACLs know them.
+ * The certificates in a key store. When a certificate is replaced at runtime, the new certificate must have the same
+ * names, because clients and ACLs depend on those names. The configuration can disable this check.
  *
- * @param certificates the certificates of all private keys, in the order of the store
+ * @param certificates the certificates of all private keys, in key store order
  */
 record OwnCertificates(List<X509Certificate> certificates) {
 
     /**
-     * Reads them from a store, which may be null.
+     * Reads the certificates from a key store, which may be null.
      *
-     * @throws GeneralSecurityException if the store has no private key
+     * @throws GeneralSecurityException if the key store has no private key
      */
     static OwnCertificates of(@Nullable KeyStore store) throws GeneralSecurityException {
         List<X509Certificate> found = new ArrayList<>();

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a key or trust store at one moment. */
+/** A snapshot of the contents of a key store or trust store. */
 final class StoreFile {
 
     private static final byte[] NOTHING = {};
@@ -35,9 +35,9 @@ final class StoreFile {
     }
 
     /**
-     * Reads the file, if the store is one.
+     * Reads the key store or trust store, if it is configured as a file.
      *
-     * @param ofKeys whether it has the own key; otherwise trusted certificates
+     * @param ofKeys true for a key store, false for a trust store
      */
     static StoreFile read(TlsStore config, boolean ofKeys) throws IOException {
         if (config.location() == null) {

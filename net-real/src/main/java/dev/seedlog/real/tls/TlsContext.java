@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keys and certificates of a listener, which can be replaced at any time. All threads can use it. */
+/** Holds a listener's keys and certificates, which can be replaced at any time. Thread-safe. */
 public final class TlsContext {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS contexts of a node by the names of listeners, and the threads for slow steps of handshakes. Without TLS there
- * are no threads.
+ * Holds a node's TLS contexts by listener name, and the helper threads for slow handshake steps. No threads are started
+ * unless TLS is used.
  */
 public final class TlsContexts {
 

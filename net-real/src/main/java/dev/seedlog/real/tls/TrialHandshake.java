@@ -6,7 +6,10 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/** A handshake in memory. It shows whether a node can connect to another one with other keys and certificates. */
+/**
+ * Performs an in-memory TLS handshake to check whether two nodes with different keys and certificates could connect to
+ * each other.
+ */
 final class TrialHandshake {
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -24,7 +27,7 @@ final class TrialHandshake {
         SSLParameters parameters = this.client.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("");
         this.client.setSSLParameters(parameters);
-        // An engine writes only if there is room for the longest record.
+        // An engine writes only if the buffer can hold the largest TLS record.
         int roomBytes = 2 * this.client.getSession().getPacketBufferSize();
         this.toClient = ByteBuffer.allocate(roomBytes);
         this.toServer = ByteBuffer.allocate(roomBytes);

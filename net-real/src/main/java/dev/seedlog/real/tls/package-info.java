@@ -1,6 +1,6 @@
 /**
- * The keys and certificates of TLS: reads stores and PEM files, loads them again when they change, and makes the JDK's
- * engines. Begin with {@link dev.seedlog.real.tls.TlsContext}.
+ * TLS key and certificate management. Reads key stores, trust stores and PEM files, reloads them when they change, and
+ * creates {@code SSLEngine} instances. Start with {@link dev.seedlog.real.tls.TlsContext}.
  */
 @NullMarked
 package dev.seedlog.real.tls;

@@ -17,8 +17,8 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
- * Sends the SDK's requests by the JDK's {@link HttpURLConnection}, with large writes. The SDK's own client for it makes
- * a system call for each 8 KiB of a body, so that uploads take half as much CPU time again.
+ * An HTTP client for the AWS SDK that uses {@link HttpURLConnection} with large writes. The SDK's equivalent client
+ * makes a system call for every 8 KiB of request body, which adds about 50% to the CPU time of uploads.
  */
 final class BulkHttpClient implements SdkHttpClient {
     private final int timeoutMs;
@@ -41,7 +41,7 @@ final class BulkHttpClient implements SdkHttpClient {
         // The JDK owns the idle connections, and closes them after some seconds.
     }
 
-    /** A request and its response. The SDK aborts it from another thread at its timeout. */
+    /** One HTTP request and its response. On timeout, the SDK aborts the exchange from another thread. */
     private final class Exchange implements ExecutableHttpRequest {
         private final HttpURLConnection connection;
         private final HttpExecuteRequest request;
@@ -68,7 +68,7 @@ final class BulkHttpClient implements SdkHttpClient {
                 try {
                     send(request.contentStreamProvider().orElse(InputStream::nullInputStream));
                 } catch (ProtocolException e) {
-                    // The store has sent an error in place of "100 Continue". The JDK drops its body.
+                    // The object store sent an error instead of "100 Continue". The JDK drops the body.
                     return HttpExecuteResponse.builder().response(responseHead()).build();
                 }
             }

@@ -7,7 +7,7 @@ import java.util.Objects;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
-/** Converts the exceptions of the SDK to errors of one line. */
+/** Converts AWS SDK exceptions to object store errors with single-line messages. */
 final class S3Errors {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int INSUFFICIENT_STORAGE = 507;

@@ -35,7 +35,10 @@ import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A prefix in a bucket. The store verifies each body against its CRC32C. Versions are ETags. */
+/**
+ * An object store backed by a key prefix in an S3 bucket. The server verifies each uploaded body against its CRC32C.
+ * ETags serve as object versions.
+ */
 final class S3Store implements BlockingStore {
     private static final int RANGE_NOT_SATISFIABLE = 416;
 
@@ -122,7 +125,7 @@ final class S3Store implements BlockingStore {
         return new Range(bytes, length, versionOf(response.eTag()));
     }
 
-    /** Reads further pages if one is short, which S3 allows, or has keys that are not ours. */
+    /** Reads additional pages if a page is short, which S3 allows, or contains keys that are not ours. */
     @Override
     public List<ListedObject> list(String prefix, String afterKey) {
         ListObjectsV2Request request = ListObjectsV2Request.builder().bucket(bucket).prefix(root + prefix)
@@ -174,7 +177,7 @@ final class S3Store implements BlockingStore {
         }
     }
 
-    /** A multipart upload, which is created with its first part. */
+    /** A multipart upload, which is initiated when the first part is sent. */
     private final class PartsUpload implements Upload {
         private final String key;
         private final List<CompletedPart> parts = new ArrayList<>();

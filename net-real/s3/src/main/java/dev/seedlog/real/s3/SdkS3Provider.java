@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
-/** Creates the SDK's clients. Locations that are reached in the same way share one. */
+/** Creates AWS SDK clients. Locations with the same connection settings share a client. */
 public final class SdkS3Provider implements S3Provider {
     private final Map<ObjectStoreConfig, S3Client> clients = new ConcurrentHashMap<>();
 
@@ -85,7 +85,7 @@ public final class SdkS3Provider implements S3Provider {
                 .create(AwsBasicCredentials.create(config.accessKeyId(), config.secretAccessKey()));
     }
 
-    /** The SDK's chain of credentials, with a short error in place of its paragraph. */
+    /** Wraps the SDK's default credentials chain to replace its lengthy error message with a short message. */
     private static final class UsualCredentials implements AwsCredentialsProvider, SdkAutoCloseable {
         private final DefaultCredentialsProvider chain = DefaultCredentialsProvider.builder().build();
 

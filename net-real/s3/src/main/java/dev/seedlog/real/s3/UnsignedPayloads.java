@@ -12,8 +12,9 @@ import software.amazon.awssdk.identity.spi.IdentityProvider;
 import software.amazon.awssdk.identity.spi.IdentityProviders;
 
 /**
- * Signature version 4 without the SHA-256 of a body that has a CRC32C in a signed header. The SDK does so over HTTPS,
- * but has no option for it over HTTP. The CRC32C detects damage; protection from an attacker needs HTTPS, as for reads.
+ * Signs requests with Signature Version 4, but skips the SHA-256 payload hash if a signed header contains the body's
+ * CRC32C. The SDK does this over HTTPS but has no such option for HTTP. The CRC32C detects accidental corruption.
+ * Protection against tampering requires HTTPS, as it does for reads.
  */
 final class UnsignedPayloads implements AwsV4AuthScheme, AwsV4HttpSigner {
     private final AwsV4AuthScheme standard = AwsV4AuthScheme.create();
