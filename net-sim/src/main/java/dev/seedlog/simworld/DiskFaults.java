@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The faults of a simulated disk. There are none by default. */
+/** Configures fault injection for a simulated disk. No faults are enabled by default. */
 public final class DiskFaults {
 
     private final RandomSource random;
@@ -36,7 +36,7 @@ public final class DiskFaults {
         return this;
     }
 
-    /** Limits the number of further failed or misdirected operations. */
+    /** Limits how many more operations may fail or be misdirected. */
     public DiskFaults atMost(long times) {
         mayFail = times;
         return this;
@@ -106,14 +106,14 @@ public final class DiskFaults {
     }
 
     /**
-     * Whether a flush has failed since the machine's boot or the replacement of the disk. Later flushes may be false
-     * then.
+     * Whether a flush has failed since the host booted or the disk was replaced. If so, later flushes may report
+     * success without making data durable.
      */
     public boolean flushesFailed() {
         return flushesFailed;
     }
 
-    /** Whether a flush has failed, or may fail by an error that has begun. */
+    /** Whether a flush has failed, or flush failures are currently being injected. */
     public boolean flushesMayFail() {
         return flushesFailed || flushPermille > 0;
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk operations of a shard. Those of the current turn are in a journal. Flushes and prefetches begin at the end
- * of the turn, and their results arrive in later ones.
+ * Schedules a shard's simulated disk operations. Operations from the current event loop iteration are recorded in an
+ * undo journal. Flushes and prefetches start at the end of the iteration, and their results arrive in later iterations.
  */
 final class DiskIo {
 
@@ -19,7 +19,7 @@ final class DiskIo {
     private final TurnJournal journal = new TurnJournal();
     private final List<Runnable> beginning = new ArrayList<>();
 
-    /** An asynchronous operation. It returns the callback with its result. */
+    /** An asynchronous disk operation. Returns a callback that delivers the result. */
     @FunctionalInterface
     interface Operation {
         Runnable end();

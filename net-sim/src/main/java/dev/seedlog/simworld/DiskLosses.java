@@ -1,6 +1,8 @@
 package dev.seedlog.simworld;
 
-/** Counts what power failures have destroyed on a disk. A test run without such losses has not tested recovery. */
+/**
+ * Counts the data that a disk has lost in simulated power failures. A run without such losses has not tested recovery.
+ */
 public final class DiskLosses {
 
     private long sectorsKept;

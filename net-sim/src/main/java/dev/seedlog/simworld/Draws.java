@@ -22,7 +22,7 @@ final class Draws {
         return min + Long.remainderUnsigned(random.nextLong(), span);
     }
 
-    /** True with this probability, in thousandths. Draws nothing for 0 and 1000. */
+    /** True with this probability, in thousandths. Consumes no random number for 0 and 1000. */
     static boolean chance(RandomSource random, int permille) {
         return permille > 0 && (permille >= PERMILLE || random.nextInt(PERMILLE) < permille);
     }

@@ -2,7 +2,10 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
 
-/** One end of a connection, as its process and the network see it. Programs see a {@code Connection}. */
+/**
+ * One end of a simulated connection, as seen by the simulator's process and network models. Programs use the
+ * {@code Connection} interface instead.
+ */
 interface Endpoint {
 
     /** The earliest arrival time that keeps the order of what this end sends. */
@@ -16,7 +19,7 @@ interface Endpoint {
     /** Makes the connection half-open: nothing arrives anymore, without notice. */
     void silence();
 
-    /** A machine has rebooted, and does not know this connection anymore. */
+    /** Called when a host has rebooted and lost its state for this connection. */
     void machineBooted(SimMachine machine);
 
     /** The process has stopped cleanly. */

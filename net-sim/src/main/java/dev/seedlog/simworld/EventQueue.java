@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * The future events of a world, ordered by virtual time and sequence number, in a binary heap. Events for the current
- * time, which are about half of all, wait in a separate queue; those in the heap for the same time are older.
+ * The simulation's pending events, kept in a binary heap ordered by virtual time and sequence number. About half of all
+ * events are scheduled for the current time, and go into a separate queue instead. Any heap events for that same time
+ * were scheduled earlier.
  */
 final class EventQueue {
 

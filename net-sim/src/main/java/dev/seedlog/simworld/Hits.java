@@ -1,12 +1,12 @@
 package dev.seedlog.simworld;
 
 /**
- * Counts the effects of faults. A fault without an effect has tested nothing: a blocked link only counts if bytes wait
- * at it, a full disk if a write fails.
+ * Counts how often injected faults actually affected a program, because a fault without any effect tests nothing. For
+ * example, a blocked link counts only if it delays data, and a full disk counts if a write fails.
  */
 public final class Hits {
 
-    /** The effects. */
+    /** The fault effects that are counted. */
     public enum Kind {
         /** Input or a timer was delayed by a pause. */
         LATE_AFTER_PAUSE,

@@ -1,6 +1,6 @@
 package dev.seedlog.simworld;
 
-/** A file or directory. */
+/** A file or directory on a simulated disk. */
 abstract class Inode {
 
     /** The last operation on it. Earlier ones cannot be undone without it. */

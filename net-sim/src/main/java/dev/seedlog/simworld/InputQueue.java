@@ -3,7 +3,7 @@ package dev.seedlog.simworld;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Input of one kind that waits for the next turn of a shard. */
+/** Queues one kind of input until a shard's next event loop iteration. */
 final class InputQueue {
 
     private final Deque<Runnable> waiting = new ArrayDeque<>();

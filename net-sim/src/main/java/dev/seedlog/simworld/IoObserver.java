@@ -1,6 +1,9 @@
 package dev.seedlog.simworld;
 
-/** Observes the bytes of connections and the changes of files. It must not change the world, nor schedule events. */
+/**
+ * Observes network traffic and file changes in a simulation. Implementations must not modify the simulation or schedule
+ * events.
+ */
 public interface IoObserver {
 
     /** Ignores everything. */

@@ -1,6 +1,6 @@
 package dev.seedlog.simworld;
 
-/** Passes everything to two observers, in their order. */
+/** Forwards every callback to two observers, in order. */
 record IoObserverPair(IoObserver first, IoObserver second) implements IoObserver {
 
     @Override

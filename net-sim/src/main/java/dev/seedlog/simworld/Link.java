@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One direction between two machines. It has slow periods, like real links, instead of independent random latencies.
- * All connections share its bandwidth. While it is blocked, everything waits, as with retransmissions.
+ * A simulated one-way network link between two hosts. Like a real link, it has sustained slow periods, so latencies are
+ * correlated. All connections on the link share its bandwidth. While the link is blocked, data is delayed but not lost,
+ * which models TCP retransmission.
  */
 final class Link {
 

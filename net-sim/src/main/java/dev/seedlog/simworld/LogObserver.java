@@ -2,7 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.base.Uuid;
 
-/** Observes the logs of all nodes. */
+/** Observes the partition logs on all simulated nodes. */
 public interface LogObserver {
 
     /** Ignores all events. */
@@ -31,7 +31,7 @@ public interface LogObserver {
     /** A node deletes the records of a log below {@code logStartOffset}; their segments are still there. */
     void deleted(SimNode node, Uuid topicId, String directory, long logStartOffset);
 
-    /** A node is about to rename or delete a set-aside file, because its log has all the records again. */
+    /** A node is about to rename or delete a quarantined file, because its log has all the records again. */
     default void refetched(SimNode node, Uuid topicId, String directory, String fileName) {
     }
 }

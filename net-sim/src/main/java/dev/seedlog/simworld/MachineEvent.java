@@ -5,7 +5,7 @@ import dev.seedlog.env.event.Subject;
 import java.util.List;
 import java.util.Locale;
 
-/** The start or the end of a process, or a fault of its machine. */
+/** An event reported by the simulator: a process started or terminated, or a fault affected its host. */
 public sealed interface MachineEvent extends Event {
 
     @Override
@@ -13,7 +13,7 @@ public sealed interface MachineEvent extends Event {
         return Subject.THIS_NODE;
     }
 
-    /** The end of a process. */
+    /** A process has terminated. */
     sealed interface End extends MachineEvent {
     }
 
@@ -25,7 +25,7 @@ public sealed interface MachineEvent extends Event {
     record Stopped() implements End {
     }
 
-    /** A process has ended itself because of an error. */
+    /** A process has exited because of an error. */
     record Exited(int status, String reason) implements End {
     }
 
@@ -33,15 +33,15 @@ public sealed interface MachineEvent extends Event {
     record Killed() implements End {
     }
 
-    /** A process has ended with its machine. */
+    /** A process has died because its host lost power. */
     record LostPower() implements End {
     }
 
-    /** A process gets no more turns. */
+    /** A process has been paused, so its event loops do not run. */
     record Paused() implements MachineEvent {
     }
 
-    /** A paused process continues. */
+    /** A paused process has resumed. */
     record Resumed() implements MachineEvent {
     }
 
@@ -49,14 +49,14 @@ public sealed interface MachineEvent extends Event {
     record ClockChanged() implements MachineEvent {
     }
 
-    /** No link of the network is blocked any more. */
+    /** All network links have been unblocked. */
     record LinksHealed() implements MachineEvent {
     }
 
-    /** A fault of the links to some peers. Its duration is 0 if it is not limited. */
+    /** A fault on the network links to some peers. A duration of 0 means that the fault has no time limit. */
     record LinkFault(Effect effect, List<String> peers, long durationMs) implements MachineEvent, Summarized {
 
-        /** The states of a faulty link. */
+        /** How the fault affects the link. */
         public enum Effect {
             BLOCKED_TO, CUT_WITH, SLOW_TO, RESET_WITH, SILENTLY_DEAD_WITH
         }
@@ -76,7 +76,7 @@ public sealed interface MachineEvent extends Event {
         }
     }
 
-    /** A fault hits a share of this node's requests to the object store. */
+    /** A fault affects a fraction of this node's object store requests. */
     record RequestFault(StoreFault fault, int permille, long durationMs) implements MachineEvent, Summarized {
         @Override
         public String summary() {
@@ -85,7 +85,7 @@ public sealed interface MachineEvent extends Event {
         }
     }
 
-    /** This node finds other objects at the URL of its store. */
+    /** This node's object store URL points to the wrong data: an empty object store or an outdated copy. */
     record WrongStore(boolean isEmpty, long durationMs) implements MachineEvent, Summarized {
         @Override
         public String summary() {
@@ -93,7 +93,7 @@ public sealed interface MachineEvent extends Event {
         }
     }
 
-    /** A fault has changed, removed or restored an object of a partition. */
+    /** A fault has changed, removed or restored one of a partition's objects in the object store. */
     record ObjectChanged(Subject subject, String url, String effect) implements MachineEvent, Summarized {
         @Override
         public String summary() {
@@ -101,7 +101,7 @@ public sealed interface MachineEvent extends Event {
         }
     }
 
-    /** An operation of the disk has failed. */
+    /** A disk operation has failed. */
     record DiskFault(String summary) implements MachineEvent, Summarized {
     }
 

@@ -1,6 +1,6 @@
 package dev.seedlog.simworld;
 
-/** Damages the stored bytes of a {@link SimDisk} without changing the name or the size of any file. */
+/** Corrupts the data stored on a {@link SimDisk} without changing the name or the size of any file. */
 public final class MediaDamage {
     private final SimDisk disk;
 

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The input and output of a shard's connections. Input waits for the next turn, and output for the end of the current
- * one.
+ * Buffers a shard's simulated network I/O. Input is delivered in the next event loop iteration, and output is sent at
+ * the end of the current iteration.
  */
 final class NetworkIo {
 

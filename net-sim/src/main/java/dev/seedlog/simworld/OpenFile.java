@@ -9,7 +9,7 @@ import dev.seedlog.env.DiskFile;
 import dev.seedlog.env.FlushDone;
 import org.agrona.MutableDirectBuffer;
 
-/** An open file of a shard. */
+/** A shard's handle to an open file on a simulated disk. */
 final class OpenFile implements DiskFile {
 
     private final DiskIo io;

@@ -5,7 +5,7 @@ import dev.seedlog.env.Probes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The shards of a process. They run its program. */
+/** The shards (event loops) that run a simulated process's program. */
 final class ProcessShards {
 
     private final SimContext context;
@@ -56,7 +56,7 @@ final class ProcessShards {
         shards.forEach(SimShard::clockChanged);
     }
 
-    /** Kills the process. Of the current turns, a random part remains on the disk. */
+    /** Kills the process. A random prefix of the disk operations in each shard's current turn takes effect. */
     void die(SimProcess.Death how) {
         TurnJournal.cut(process.random(), shards.stream().map(SimShard::journal).toList());
         process.die(how);

@@ -2,7 +2,10 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.Clock;
 
-/** The clock of a shard's program. It stands still during a turn, but counts how long the program works. */
+/**
+ * The clock seen by the program on a simulated shard. The time does not advance during an event loop iteration, but the
+ * program's simulated processing time is tracked separately.
+ */
 final class ShardClock implements Clock {
 
     private final SimClock machine;
@@ -16,7 +19,7 @@ final class ShardClock implements Clock {
         this.options = options;
     }
 
-    /** Reads the machine's clock at the start of a turn. */
+    /** Reads the host's clock at the start of a turn. */
     void startTurn() {
         workedNanos = 0;
         // Strictly increasing, so that two turns never have the same time.
@@ -52,12 +55,12 @@ final class ShardClock implements Clock {
         return workedNanos;
     }
 
-    /** Whether the machine's clock has reached a deadline. */
+    /** Whether the host's clock has reached a deadline. */
     boolean isDue(long deadlineNanos) {
         return deadlineNanos <= machine.nanoTime();
     }
 
-    /** The virtual time at which the machine's clock reaches a deadline. */
+    /** The virtual time at which the host's clock reaches a deadline. */
     long worldTimeOf(long deadlineNanos) {
         return machine.worldTimeOf(deadlineNanos);
     }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The machine's disk for the program of one shard. */
+/** Gives one shard access to its host's simulated disk. */
 final class ShardDisk implements Disk {
 
     private final DiskIo io;
@@ -174,7 +174,7 @@ final class ShardDisk implements Disk {
         return disk.capacityBytes();
     }
 
-    /** A machine has one file system. */
+    /** A host has one file system. */
     @Override
     public String fileSystemId(String directory) {
         return "/";

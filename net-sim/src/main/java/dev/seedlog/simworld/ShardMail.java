@@ -9,7 +9,10 @@ import dev.seedlog.env.Shards;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The mailboxes of a shard. Messages take a random time, and stay in order between two shards. */
+/**
+ * Simulates message passing between shards. Each message has a random delay, but messages from one shard to another
+ * arrive in order.
+ */
 final class ShardMail implements Shards {
 
     private static final int SLOW_FACTOR = 100;

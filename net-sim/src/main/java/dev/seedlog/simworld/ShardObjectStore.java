@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A location of the simulated object store for the program of one shard. The bytes of a write are copied only when it
- * takes effect, so a program that changes them too early writes a damaged object.
+ * Gives one shard access to a location in the simulated object store. Data is copied only when a write takes effect, so
+ * a program that modifies its buffer too early writes a corrupt object.
  */
 final class ShardObjectStore implements ObjectStore {
     private final SimObjectStore store;

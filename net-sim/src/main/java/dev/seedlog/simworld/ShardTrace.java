@@ -3,7 +3,7 @@ package dev.seedlog.simworld;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the entries of one shard to the trace. */
+/** Records one shard's activity in the simulation trace. */
 final class ShardTrace {
 
     private final Trace trace;

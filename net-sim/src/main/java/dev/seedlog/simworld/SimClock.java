@@ -5,8 +5,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clocks of a machine. The monotonic clock starts at a random value after each boot. Both clocks may drift, and the
- * wall clock may jump. A boot changes neither the wall clock nor the drift.
+ * A simulated host's monotonic clock and wall clock. The monotonic clock starts at a random value after each boot. Both
+ * clocks may drift, and the wall clock may jump. The wall clock time and the drift are preserved across reboots.
  */
 public final class SimClock {
 

@@ -16,7 +16,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a connection. */
+/** One end of a simulated TCP connection. */
 final class SimConnection implements Connection, Endpoint {
 
     private static final byte[] END = new byte[0];
@@ -95,7 +95,7 @@ final class SimConnection implements Connection, Endpoint {
         process.opened(this);
     }
 
-    /** Opens a connection at the end of the turn. The machine is null if the host does not exist. */
+    /** Opens a connection at the end of the turn. The target is null if the host does not exist. */
     static SimConnection open(TcpNetwork network, NetworkIo io, ConnectionHandler handler, HostPort local,
             HostPort remote, @Nullable SimMachine remoteMachine, @Nullable TlsConfig tls) {
         SimConnection connection = new SimConnection(network, io, remoteMachine, local, remote, State.CONNECTING);
@@ -250,7 +250,7 @@ final class SimConnection implements Connection, Endpoint {
         }
     }
 
-    /** Runs at the other machine. */
+    /** Runs on the destination host. */
     private void requestArrived(int attempts) {
         if (state != State.CONNECTING) {
             return;

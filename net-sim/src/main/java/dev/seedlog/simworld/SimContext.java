@@ -4,7 +4,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.env.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The shared state of a world: virtual time, random streams, the trace, the options and the observer. */
+/** State shared across a simulation: virtual time, random number streams, the trace, the options and the observer. */
 final class SimContext {
 
     /** The index of no node. */

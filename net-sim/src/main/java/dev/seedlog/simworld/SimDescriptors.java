@@ -3,7 +3,10 @@ package dev.seedlog.simworld;
 import dev.seedlog.env.DiskException;
 import org.jspecify.annotations.Nullable;
 
-/** A machine's limit for the open files and connections of each process ({@code ulimit -n}). Only files fail at it. */
+/**
+ * Simulates a host's per-process file descriptor limit ({@code ulimit -n}). Both files and connections count toward the
+ * limit, but only file operations fail when it is reached.
+ */
 public final class SimDescriptors {
 
     private int max = Integer.MAX_VALUE;

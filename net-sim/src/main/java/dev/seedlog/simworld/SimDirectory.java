@@ -7,14 +7,17 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A directory: its current entries, the durable ones, and the changes between them. */
+/** A simulated directory. Tracks the current entries, the durable entries, and the unflushed changes. */
 final class SimDirectory extends Inode {
 
     private final NavigableMap<String, Inode> entries = new TreeMap<>();
     private final NavigableMap<String, Inode> durable = new TreeMap<>();
     private final List<Change> unflushed = new ArrayList<>();
 
-    /** A change of names, perhaps in two directories. A power failure keeps or undoes it completely. */
+    /**
+     * A change to directory entries, which may span two directories. A power failure either keeps or undoes the entire
+     * operation.
+     */
     static final class Operation {
         private final long number;
         private boolean decided;
@@ -33,7 +36,7 @@ final class SimDirectory extends Inode {
         }
     }
 
-    /** The change of one name; a null inode means that the name does not exist. */
+    /** A change to one directory entry. A null inode means that the entry does not exist. */
     private record Change(Operation operation, String name, @Nullable Inode before, @Nullable Inode after) {
     }
 

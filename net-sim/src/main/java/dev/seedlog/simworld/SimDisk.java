@@ -13,29 +13,31 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of a machine.
+ * A host's simulated disk. Models which data survives a process crash or a power failure.
  *
- * <p><b>With power</b>, programs see the page cache: reads and writes are immediate and exact.
+ * <p><b>In normal operation</b>, programs see the page cache: reads and writes are immediate and exact.
  *
- * <p><b>After a kill</b>, the page cache remains. Of each shard's current turn, a random prefix of the operations
- * remains, and the last write may be incomplete. Pending flushes have no effect.
+ * <p><b>After a process is killed</b>, the page cache survives. A random prefix of the operations from each shard's
+ * current event loop iteration takes effect, and the last write may be partial. Pending flushes have no effect.
  *
- * <p><b>After a power failure</b>, the same applies, and unflushed data may be lost:
+ * <p><b>After a power failure</b>, the same rules apply to operations in progress, and unflushed data may also be lost:
  * <ul>
- * <li>Bytes remain if a flush that was requested after their write has succeeded.
- * <li>Each other written 512-byte sector is kept, dropped (it has its flushed content, or zeros) or torn (a part of
- *     it is new). For each file, either all sectors are kept, all are dropped, the first ones are kept, or each is
- *     decided on its own.
- * <li>The size of a file that has grown is between the flushed and the last one.
- * <li>A truncation may be undone until both the file and its directory were flushed. The removed bytes may be back.
- * <li>The creation, renaming or deletion of a file may be undone until its directory was flushed; a renaming completely
- *     or not at all. Either a prefix of these operations is kept, as with a journal, or each is decided on its own.
- *     Flushing a file does not flush its name.
+ *   <li>Data survives if a flush requested after the write has succeeded.
+ *   <li>Any other written 512-byte sector is kept, dropped (reverted to its flushed content or to zeros) or torn (only
+ *       partly updated). For each file, the simulator keeps all such sectors, drops them all, keeps a prefix, or
+ *       decides for each sector independently.
+ *   <li>A file that has grown ends up between its flushed size and its latest size.
+ *   <li>A truncation may be undone until both the file and its directory have been flushed, so truncated data may
+ *       reappear.
+ *   <li>Creating, renaming or deleting a file may be undone until the directory has been flushed. Renames are atomic.
+ *       The simulator either keeps a prefix of these operations, like a journaling file system, or decides for each
+ *       operation independently. Flushing a file does not flush its directory entry.
  * </ul>
  *
- * <p><b>A failed flush</b> makes nothing durable, and neither does any later one of that file until the next boot,
- * although it succeeds: operating systems mark pages as clean even if they could not write them. {@link DiskFaults} has
- * this and all other faults. A write to a full disk writes as much as fits, and fails.
+ * <p><b>A failed flush</b> makes nothing durable. Until the next boot, later flushes of the same file report success
+ * but make nothing durable either, because operating systems mark pages as clean even if writeback failed. Use
+ * {@link DiskFaults} to inject flush failures and other I/O faults. A write to a full disk writes as much as fits and
+ * then fails.
  */
 public final class SimDisk {
 
@@ -58,7 +60,7 @@ public final class SimDisk {
     private BiConsumer<String, BufferSlice> appendObserver = (path, bytes) -> {};
     private long operations;
 
-    /** The empty disk of a machine. */
+    /** Creates an empty disk for a host. */
     SimDisk(SimContext context, String host, int machineIndex) {
         this.context = context;
         this.host = host;
@@ -155,7 +157,7 @@ public final class SimDisk {
     }
 
     /**
-     * Copies a directory as it is in the page cache, without its damage.
+     * Copies a directory as it is in the page cache, without injected corruption.
      *
      * @return replaces the directory by the copy, durably. The processes that use it must have ended
      */
@@ -268,12 +270,12 @@ public final class SimDisk {
         return file.bytes(position, (int) file.size() - position);
     }
 
-    /** The content of a file without its damage. */
+    /** The content of a file without injected corruption. */
     public byte[] soundContent(String path) {
         return file(path).soundBytes();
     }
 
-    /** Whether a file is damaged. */
+    /** Whether a file is corrupt. */
     public boolean isDamaged(String path) {
         return file(path).isDamaged();
     }
@@ -487,7 +489,7 @@ public final class SimDisk {
         }
     }
 
-    /** A created directory. */
+    /** Records the creation of a directory. */
     record Made(long number, SimDirectory parent, SimDirectory.Operation operation) {
     }
 

@@ -1,6 +1,6 @@
 package dev.seedlog.simworld;
 
-/** A program has thrown an exception, so the run has failed. */
+/** Signals that a simulation run failed because a simulated program threw an exception. */
 public final class SimFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

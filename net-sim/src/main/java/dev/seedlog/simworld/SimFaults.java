@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Forces rare paths of production code (FoundationDB's "buggify"). The seed decides for each path whether it is forced
- * in this world, and how often. Not all are, because some paths would hide others.
+ * Makes production code take legal but rarely used code paths, like FoundationDB's "buggify". For each path, the seed
+ * determines whether the path is forced in this simulation, and how often. Only a subset is forced, because some paths
+ * would prevent others from being reached.
  */
 public final class SimFaults implements Faults {
 
@@ -44,7 +45,10 @@ public final class SimFaults implements Faults {
         return take;
     }
 
-    /** Draws how often a path is forced, in thousandths. It is forced at all with the probability {@code permille}. */
+    /**
+     * Randomly chooses how often a path is forced, in thousandths. The result is nonzero with probability
+     * {@code permille}.
+     */
     public static int drawPermille(RandomSource random, int permille) {
         return Draws.chance(random, permille) ? (int) Draws.between(random, 1, MAX_OFTEN_PERMILLE) : 0;
     }

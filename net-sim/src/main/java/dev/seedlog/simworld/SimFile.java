@@ -16,11 +16,11 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file: its content in the page cache, and the information about what is durable.
+ * A simulated file. Tracks the content in the page cache, and which data is durable.
  *
- * <p>Each flush has a baseline, which is the content at its request. When the flush ends, its baseline is durable. The
- * old content of a sector is saved when it is first written after a baseline. So an append costs one saved sector for
- * each flush.
+ * <p>Each flush has a baseline, which is the file's content at the time the flush was requested. The baseline becomes
+ * durable when the flush completes. Baselines are copy-on-write: a sector's old content is saved the first time the
+ * sector is written after a baseline. Appending therefore costs one saved sector per flush.
  */
 final class SimFile extends Inode {
 
@@ -44,14 +44,14 @@ final class SimFile extends Inode {
     /** The positions of the sectors that cannot be read until they are written. */
     private final TreeSet<Long> badSectors = new TreeSet<>();
 
-    /** Corrupt bytes, with their correct content and the fault. */
+    /** A corrupt byte range, its original content, and the kind of fault that corrupted it. */
     private record Damage(long position, byte[] sound, byte[] damaged, Hits.Kind kind) {
         private boolean touches(long from, int length) {
             return position < from + length && from < position + damaged.length;
         }
     }
 
-    /** A flush in progress: its number and the size of the file at its request. */
+    /** A flush in progress: its sequence number, and the file size when the flush was requested. */
     private static final class Baseline {
         private final long number;
         private long size;
@@ -63,8 +63,8 @@ final class SimFile extends Inode {
     }
 
     /**
-     * The bytes that a truncation has removed. They may be back after a power failure until both file and directory
-     * were flushed.
+     * Data removed by a truncation. Until both the file and its directory have been flushed, a power failure may make
+     * the data reappear.
      */
     private static final class CutTail {
         private final long from;
@@ -84,7 +84,7 @@ final class SimFile extends Inode {
         }
     }
 
-    /** The state before a truncation, to undo it. */
+    /** The file's state before a truncation, saved so that the truncation can be undone. */
     record Truncation(long size, byte[] tail, long durableSize, long sizeAtLastBaseline, @Nullable CutTail cutTail,
             Map<Long, TreeMap<Long, byte[]>> images) {
     }
@@ -331,7 +331,7 @@ final class SimFile extends Inode {
         return length > 0 && last != null && last + SECTOR_BYTES > position;
     }
 
-    /** The fault that has damaged bytes in this range. */
+    /** The fault that has corrupted bytes in this range. */
     Hits.@Nullable Kind damageAt(long position, int length) {
         for (Damage damage : damages) {
             if (damage.touches(position, length)) {
@@ -341,7 +341,7 @@ final class SimFile extends Inode {
         return null;
     }
 
-    /** Repairs damaged bytes that were not overwritten in the meantime. */
+    /** Repairs corrupt bytes that were not overwritten in the meantime. */
     void mend() {
         for (Damage damage : damages) {
             pages.write(damage.position, damage.sound, 0, leftOf(damage));
@@ -355,7 +355,7 @@ final class SimFile extends Inode {
         return !badSectors.isEmpty() || damages.stream().anyMatch(damage -> leftOf(damage) > 0);
     }
 
-    /** The content without the damage. */
+    /** The content without injected corruption. */
     byte[] soundBytes() {
         byte[] bytes = bytes(0, (int) size);
         for (Damage damage : damages) {
@@ -364,7 +364,7 @@ final class SimFile extends Inode {
         return bytes;
     }
 
-    /** The number of damaged bytes that were not overwritten. */
+    /** The number of corrupt bytes that were not overwritten. */
     private int leftOf(Damage damage) {
         int length = (int) Math.max(0, Math.min(damage.damaged.length, size - damage.position));
         byte[] there = pages.read(damage.position, length);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A listening socket of a shard, with the other shards that accept a share of its connections. */
+/** A shard's simulated listening socket. Other shards can register to accept some of the connections. */
 final class SimListener implements Listener {
 
     private final NetworkIo io;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A machine: a host with a disk, a clock and processes. */
+/** A simulated host with a disk, a clock and processes. */
 final class SimMachine {
 
     private final SimContext context;
@@ -20,7 +20,7 @@ final class SimMachine {
     private int boots = 1;
     private long memoryBytes = Shards.DEFAULT_MEMORY_BYTES;
 
-    /** Observes what happens to a machine and so to its processes. */
+    /** Observes host events that affect the host's processes. */
     interface Observer {
 
         /** The power has failed. */
@@ -31,9 +31,9 @@ final class SimMachine {
     }
 
     /**
-     * A machine that is on.
+     * Creates a host that is powered on.
      *
-     * @param onBoot is called after each further boot
+     * @param onBoot is called after each reboot
      */
     SimMachine(SimContext context, String host, int index, Consumer<SimMachine> onBoot) {
         this.context = context;
@@ -64,7 +64,7 @@ final class SimMachine {
         return powered;
     }
 
-    /** Whether all new connections are refused. */
+    /** Whether all new connections are rejected. */
     boolean rejecting() {
         return rejecting;
     }
@@ -88,7 +88,7 @@ final class SimMachine {
         disk.powerCut();
     }
 
-    /** Boots the machine if it is off. */
+    /** Boots the host if it is off. */
     void powerOn() {
         if (!powered) {
             powered = true;

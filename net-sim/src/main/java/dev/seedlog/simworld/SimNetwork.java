@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The faults of the network between the nodes. Lost packets only show as delays: a blocked link holds everything until
- * it is unblocked. Connections end by a reset, a death, or become half-open.
+ * Injects network faults between simulated nodes. Packet loss appears only as delay: a blocked link holds all data
+ * until it is unblocked. A connection can also be reset, break because a process dies, or become half-open.
  */
 public final class SimNetwork {
 
@@ -132,7 +132,7 @@ public final class SimNetwork {
         tcp.between(one.machine(), other.machine()).forEach(Endpoint::silence);
     }
 
-    /** Makes a machine refuse new connections, as a firewall does. */
+    /** Makes a host reject new connections, as a firewall does. */
     public void refuseConnects(SimNode node, boolean refuse) {
         note(node, node, refuse ? 4 : 5);
         node.machine().setRefusing(refuse);

@@ -10,7 +10,7 @@ import dev.seedlog.env.Probes;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A node: a process on a machine, with methods for all faults. Clients are nodes, too. */
+/** A process on a simulated host, with methods for injecting faults. Clients are also modeled as nodes. */
 public final class SimNode {
 
     private final SimContext context;
@@ -64,12 +64,12 @@ public final class SimNode {
         return index;
     }
 
-    /** The disk of the machine. */
+    /** The host's disk. */
     public SimDisk disk() {
         return machine.disk();
     }
 
-    /** The clock of the machine, which a boot replaces. */
+    /** The host's clock. Each boot creates a new instance. */
     public SimClock clock() {
         return machine.clock();
     }
@@ -80,7 +80,7 @@ public final class SimNode {
     }
 
     /**
-     * Starts the process, and boots the machine if it is off.
+     * Starts the process, and boots the host if it is off.
      *
      * @throws IllegalStateException if the process is running
      */
@@ -120,8 +120,8 @@ public final class SimNode {
     }
 
     /**
-     * Cuts the power of the machine. All its processes end as with {@link #kill()}, and unflushed data may be lost, see
-     * {@link SimDisk}. Peers get no notice. The machine stays off until {@link #start}.
+     * Cuts power to the host. All its processes end as with {@link #kill()}, and unflushed data may be lost, see
+     * {@link SimDisk}. Peers get no notice. The host stays off until {@link #start}.
      */
     public void powerCut() {
         machine.powerCut();
@@ -178,7 +178,7 @@ public final class SimNode {
         }
     }
 
-    /** Sets the heap that the processes of this machine divide among their budgets. Call it before a start. */
+    /** Sets the heap that the processes on this host divide among their budgets. Call it before a start. */
     public void setMemory(long bytes) {
         machine.setMemory(bytes);
     }
@@ -208,7 +208,7 @@ public final class SimNode {
         return running() && requireProcess().paused();
     }
 
-    /** Whether the machine is on. */
+    /** Whether the host is powered on. */
     public boolean powered() {
         return machine.powered();
     }

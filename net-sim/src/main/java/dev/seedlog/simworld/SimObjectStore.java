@@ -12,14 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object store of a world, which all machines share. It serves any location, and names objects by their full URLs:
- * the key {@code k} at {@code s3://b/p} is {@code s3://b/p/k}. As in S3, equal content has equal versions.
+ * The simulated object store, shared by all hosts. It serves any location and identifies objects by full URL: key
+ * {@code k} at location {@code s3://b/p} is {@code s3://b/p/k}. As in S3, objects with the same content have the same
+ * version.
  *
- * <p>The public methods are for tests and oracles. They act at once, without faults, and observers do not see them.
- * Faults of the {@link SimNetwork} do not affect the store.
+ * <p>The public methods are for tests and oracles. They take effect immediately, bypass fault injection, and are not
+ * reported to observers. {@link SimNetwork} faults do not affect the object store.
  *
- * <p>A machine can {@linkplain #mount mount} another store, and then finds other objects at the same URLs. Its requests
- * still have the faults of this store, but only the observers of the other one see their effects.
+ * <p>A host can {@linkplain #mount mount} another object store, and then sees different objects at the same URLs. The
+ * host's requests remain subject to this object store's faults, but their effects are reported only to the mounted
+ * object store's observers.
  */
 public final class SimObjectStore {
     /** The smallest part of an upload. It is small, so that small segments have several parts. */
@@ -27,7 +29,7 @@ public final class SimObjectStore {
 
     private static final long FNV_PRIME = 0x100000001B3L;
 
-    /** The kinds of requests. An upload of one part is a PUT. */
+    /** The object store request types. A single-part upload counts as a PUT. */
     public enum RequestKind {
         GET, LIST, PUT, PART, COMPLETE, ABORT, DELETE;
 
@@ -40,7 +42,7 @@ public final class SimObjectStore {
         }
     }
 
-    /** An object. Its content never changes. */
+    /** A stored object, whose content is immutable. */
     record StoredObject(byte[] content, String version) {
     }
 
@@ -82,17 +84,17 @@ public final class SimObjectStore {
         this.random = context.stream("object-store");
     }
 
-    /** The faults for the requests of all machines. */
+    /** The fault settings for requests from all hosts. */
     public StoreFaults faults() {
         return faultsOfAll;
     }
 
-    /** The further faults for the requests of one machine. */
+    /** Additional fault settings for requests from one host. */
     public StoreFaults faults(String host) {
         return faultsByHost.computeIfAbsent(host, unseen -> new StoreFaults());
     }
 
-    /** Ends the faults of all machines, and those of each single one. */
+    /** Clears both the global faults and the per-host faults. */
     public void clearFaults() {
         faultsOfAll.clear();
         faultsByHost.values().forEach(StoreFaults::clear);
@@ -116,12 +118,12 @@ public final class SimObjectStore {
         return copy;
     }
 
-    /** Sends a machine's further requests to another store, which may be that of another world. */
+    /** Routes a host's subsequent requests to another object store, which may belong to another simulation. */
     public void mount(String host, SimObjectStore view) {
         viewsByHost.put(host, view);
     }
 
-    /** Sends a machine's further requests to this store again. */
+    /** Routes a host's subsequent requests to this object store again. */
     public void unmount(String host) {
         viewsByHost.remove(host);
     }
@@ -176,7 +178,7 @@ public final class SimObjectStore {
         return uploads.stream().map(upload -> upload.url).filter(url -> url.startsWith(prefix)).toList();
     }
 
-    /** The number of requests that are in flight and can still change the store, including those that timed out. */
+    /** The number of in-flight requests that can still modify the object store, including timed-out requests. */
     public int pendingWrites() {
         return pendingWrites;
     }
@@ -220,7 +222,7 @@ public final class SimObjectStore {
         return random;
     }
 
-    /** The store that gets a request which a machine sends now. */
+    /** The object store that currently receives a host's requests. */
     SimObjectStore route(String host) {
         SimObjectStore view = viewsByHost.getOrDefault(host, this);
         if (view != this) {
@@ -275,7 +277,7 @@ public final class SimObjectStore {
         }
     }
 
-    /** Adds a part to an upload. Returns false if the upload was aborted, or has begun in another store. */
+    /** Adds a part to an upload. Returns false if the upload was aborted, or was started in another object store. */
     boolean addPart(Parts upload, byte[] part) {
         if (upload.isAborted || !upload.received.isEmpty() && !uploads.contains(upload)) {
             return false;

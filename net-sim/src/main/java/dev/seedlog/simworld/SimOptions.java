@@ -3,13 +3,15 @@ package dev.seedlog.simworld;
 import dev.seedlog.env.RandomSource;
 
 /**
- * The properties of a world without faults.
+ * The baseline conditions of a simulation, before any faults are injected.
  *
  * @param network the links and connections
  * @param disk the disks
- * @param turns the durations of turns and messages
- * @param buggifyPermille the probability that a rare path can be forced in this world, in thousandths
- * @param serviceNanosPerByte how long a shard works on each byte that it receives, beside its turns
+ * @param turns the timing of event loop iterations and cross-shard messages
+ * @param buggifyPermille the probability that a rare code path is selected to be forced in this simulation, in
+ *     thousandths
+ * @param serviceNanosPerByte a shard's processing time per received byte, in addition to the base duration of an
+ *     iteration
  */
 public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions turns, int buggifyPermille,
         long serviceNanosPerByte) {
@@ -18,38 +20,38 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
     private static final long MILLI = 1_000_000;
 
     /**
-     * Links and connections.
+     * Settings for simulated network links and connections.
      *
-     * @param minLatencyNanos the fastest way of a packet between two machines
-     * @param maxLatencyNanos the slowest outside of a slow period
-     * @param slowLinkPermille how likely a link's next period is slow, ten times as slow, in thousandths
-     * @param chunkedPermille how many connections deliver in small pieces, in thousandths
+     * @param minLatencyNanos the minimum one-way latency between two hosts
+     * @param maxLatencyNanos the maximum one-way latency, except during slow periods
+     * @param slowLinkPermille the probability that a link's next period has ten times the latency, in thousandths
+     * @param chunkedPermille the fraction of connections that deliver data in small pieces, in thousandths
      * @param bytesPerMilli a link's bandwidth
-     * @param windowBytes how much is on its way or unread before a sender has to wait
-     * @param queueLimitBytes how much a connection queues before it refuses
+     * @param windowBytes how many bytes may be in flight or unread before the sender must wait
+     * @param queueLimitBytes how many bytes a connection queues before it rejects messages
      */
     public record NetworkOptions(long minLatencyNanos, long maxLatencyNanos, int slowLinkPermille, int chunkedPermille,
             long bytesPerMilli, int windowBytes, int queueLimitBytes) {
     }
 
     /**
-     * Disks.
+     * Settings for simulated disks.
      *
-     * @param minFlushNanos the fastest flush or prefetch
-     * @param maxFlushNanos the slowest, when the disk is well
-     * @param slowFlushPermille how likely a flush takes twenty times as long, in thousandths
-     * @param capacityBytes how much fits
+     * @param minFlushNanos the minimum duration of a flush or prefetch
+     * @param maxFlushNanos the maximum duration on a healthy disk
+     * @param slowFlushPermille the probability that a flush takes twenty times as long, in thousandths
+     * @param capacityBytes the disk capacity
      */
     public record DiskOptions(long minFlushNanos, long maxFlushNanos, int slowFlushPermille, long capacityBytes) {
     }
 
     /**
-     * Turns and mail.
+     * Settings for event loop iterations (turns) and cross-shard messages (mail).
      *
-     * @param minTurnNanos the shortest turn
-     * @param maxTurnNanos the longest
-     * @param maxMailNanos the longest way of a mail that is not slow
-     * @param slowMailPermille how likely a mail is a hundred times slower, in thousandths
+     * @param minTurnNanos the minimum duration of an iteration
+     * @param maxTurnNanos the maximum duration of an iteration
+     * @param maxMailNanos the maximum delay of a normal message
+     * @param slowMailPermille the probability that a message takes a hundred times as long, in thousandths
      * @param mailboxCapacity how many requests may be outstanding between two shards
      */
     public record TurnOptions(long minTurnNanos, long maxTurnNanos, long maxMailNanos, int slowMailPermille,
@@ -94,7 +96,7 @@ public record SimOptions(NetworkOptions network, DiskOptions disk, TurnOptions t
         return new SimOptions(network, other, turns, buggifyPermille, serviceNanosPerByte);
     }
 
-    /** These options with other turns. */
+    /** Returns a copy with different event loop settings. */
     public SimOptions withTurns(TurnOptions other) {
         return new SimOptions(network, disk, other, buggifyPermille, serviceNanosPerByte);
     }

@@ -3,7 +3,7 @@ package dev.seedlog.simworld;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits the paths of a simulated disk into names. */
+/** Splits paths on a simulated disk into their components. */
 final class SimPaths {
 
     private SimPaths() {

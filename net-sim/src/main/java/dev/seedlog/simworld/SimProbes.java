@@ -6,7 +6,7 @@ import dev.seedlog.env.event.Event;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts the rare paths that ran, and forwards the events of logs and memory budgets. */
+/** Counts how often each rare code path runs, and forwards partition log and memory budget events to observers. */
 public final class SimProbes {
 
     private final SimContext context;

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A process of a node, as the operating system sees it: its state, what it has open, and how it ends. */
+/**
+ * The operating system's view of a simulated process: its state, its open files and connections, and how it terminates.
+ */
 final class SimProcess {
 
     private static final int KILLED_STATUS = 137;
@@ -25,7 +27,7 @@ final class SimProcess {
         POWER_CUT
     }
 
-    /** An action to run soon after a rare path has run. */
+    /** An action to run shortly after the program takes a rare code path. */
     private record RarePathDeath(int maxTimes, long withinNanos, Runnable how) {
     }
 
@@ -200,7 +202,7 @@ final class SimProcess {
         }
     }
 
-    /** Ends the process, and closes its connections and files. */
+    /** Terminates the process, and closes its connections and files. */
     void exit() {
         end();
         context.trace().note(Trace.Kind.EXIT, node, 0, exitStatus, 0);

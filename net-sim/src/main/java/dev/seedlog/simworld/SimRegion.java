@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A file region. Using it after its last release fails the run. */
+/** A region of a simulated file. Using the region after its last reference is released fails the run. */
 final class SimRegion implements FileRegion {
 
     private final SimDisk disk;

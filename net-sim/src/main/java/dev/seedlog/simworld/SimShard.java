@@ -12,9 +12,9 @@ import dev.seedlog.env.TimerQueue;
 import java.util.List;
 
 /**
- * Runs the program of a shard in turns. Input that arrives during a turn waits for the next one. The input of a turn is
- * processed at its start, and its output is sent after a random time; a fault between the two hits the middle of the
- * turn.
+ * Simulates a shard's event loop. Each iteration (turn) processes its input at the start, and sends its output after a
+ * random delay. A fault during that delay therefore interrupts the iteration midway. Input that arrives during an
+ * iteration waits for the next iteration.
  */
 final class SimShard implements NodeControl {
 

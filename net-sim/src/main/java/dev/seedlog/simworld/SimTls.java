@@ -6,8 +6,8 @@ import dev.seedlog.base.config.TlsStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS without cryptography: only the identities of both sides. The certificate chain in a configuration, or the
- * location of its key store, is the distinguished name itself.
+ * Simulates TLS without cryptography by modeling only the peers' identities. The configured certificate chain string,
+ * or else the key store location, is used directly as the distinguished name.
  */
 final class SimTls {
 

@@ -8,17 +8,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated world: machines, a network and virtual time, on one thread.
+ * A deterministic simulation of hosts, a network and virtual time, running on a single thread.
  *
- * <p>The world is a queue of events, ordered by time. It takes the first one, sets the clock to its time, and runs it.
- * An event schedules further ones: a send becomes a delivery after a random delay, and a flush becomes its completion.
- * Time passes only between events, so waiting costs nothing, and no real clock or scheduler can change the order.
+ * <p>The simulation is driven by a queue of events ordered by time. Each step removes the earliest event, advances the
+ * clock to that event's time, and runs the event. Events schedule more events: a send schedules a delivery after a
+ * random delay, and a flush schedules its completion. Time passes only between events, so waiting costs no real time,
+ * and neither the real clock nor thread scheduling can change the order.
  *
- * <p>All random numbers come from streams that are forked by name from one seed. So a further draw in one part does not
- * shift the numbers of the others.
+ * <p>All random numbers come from named streams that are derived from one seed. Generating an additional number in one
+ * component therefore does not change the numbers that other components get.
  *
- * <p>Programs run on {@link SimNode}s. Faults are methods of the nodes, of {@link SimDisk}, {@link SimClock} and {@link
- * SimNetwork}. They are scheduled as events with {@link #in}.
+ * <p>Programs run on {@link SimNode}s. To inject a fault, call a method on a node, {@link SimDisk}, {@link SimClock} or
+ * {@link SimNetwork}. Use {@link #in} to schedule the call as an event.
  */
 public final class SimWorld {
 
@@ -43,7 +44,7 @@ public final class SimWorld {
         network = new SimNetwork(context, tcp, nodes);
     }
 
-    /** Creates a machine with an empty disk, and a process that is not started yet. The host name is {@code name}. */
+    /** Creates a host with an empty disk, and a process that is not started yet. The host name is {@code name}. */
     public SimNode node(String name) {
         if (tcp.machine(name) != null) {
             throw new IllegalArgumentException("there is a machine '" + name + "' already");
@@ -51,7 +52,7 @@ public final class SimWorld {
         return addNode(tcp.addMachine(name), name);
     }
 
-    /** Creates another process on the machine of a node. */
+    /** Creates another process on the same host as an existing node. */
     public SimNode sibling(String name, SimNode of) {
         return addNode(of.machine(), name);
     }
@@ -67,12 +68,12 @@ public final class SimWorld {
         return List.copyOf(nodes);
     }
 
-    /** The network between the machines. */
+    /** The network between the hosts. */
     public SimNetwork network() {
         return network;
     }
 
-    /** The object store that all machines share. */
+    /** The object store that all hosts share. */
     public SimObjectStore objectStore() {
         return tcp.objectStore();
     }

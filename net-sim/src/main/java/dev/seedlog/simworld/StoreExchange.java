@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the simulated object store and its response, with the faults that can hit any request. The request
- * leaves at the end of its turn. From then on, it does not depend on its sender.
+ * Simulates one object store request and its response, and injects the faults that apply to all request types. The
+ * request is sent at the end of the current event loop iteration. After that, it proceeds even if the sender crashes.
  *
  * @param <T> the result of the request
  */
@@ -40,7 +40,7 @@ final class StoreExchange<T> {
         this.done = done;
     }
 
-    /** The store whose objects the request reads and writes. */
+    /** The object store that the request reads or writes. */
     SimObjectStore view() {
         return view;
     }
@@ -49,7 +49,7 @@ final class StoreExchange<T> {
         return url;
     }
 
-    /** Sends the request. {@code serve} runs at the store unless a fault prevents it, and must respond. */
+    /** Sends the request. {@code serve} runs at the object store unless a fault prevents it, and must respond. */
     void send(int timeoutMs, Consumer<StoreExchange<T>> serve) {
         long timeoutNanos = timeoutMs * NANOS_PER_MS;
         context.in(timeoutNanos, () -> deliverFailure(

@@ -1,12 +1,12 @@
 package dev.seedlog.simworld;
 
-/** The faults that can hit a request to the {@link SimObjectStore}. */
+/** The faults that can be injected into a request to the {@link SimObjectStore}. */
 public enum StoreFault {
     /** The request or its response is delayed, possibly beyond the timeout. */
     DELAY,
     /** The request fails with THROTTLED. */
     THROTTLING,
-    /** The request has no effect, and fails with UNAVAILABLE: at once or at its timeout. */
+    /** The request has no effect, and fails with UNAVAILABLE: immediately or at its timeout. */
     OUTAGE,
     /** The request takes effect, and fails with UNAVAILABLE at its timeout. */
     LOST_RESPONSE,
@@ -14,7 +14,7 @@ public enum StoreFault {
     LATE_WRITE,
     /** The response to a get has a flipped bit. The object stays intact. */
     FLIPPED_BIT,
-    /** The response to a get lacks its end. The object stays intact. */
+    /** The response to a get is truncated. The object stays intact. */
     SHORT_READ,
     /** A put or a part fails with REJECTED. Reads and deletes work. */
     FULL,

@@ -4,7 +4,10 @@ import dev.seedlog.env.RandomSource;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
-/** The faults of the simulated object store, for the requests of one machine or of all. There are none by default. */
+/**
+ * Configures fault injection for simulated object store requests, either for one host or for all hosts. No faults are
+ * enabled by default.
+ */
 public final class StoreFaults {
     private static final long DEFAULT_MAX_DELAY_NANOS = 2_000_000_000L;
     private static final long DEFAULT_MAX_LATENESS_NANOS = 60_000_000_000L;
@@ -30,7 +33,7 @@ public final class StoreFaults {
         return this;
     }
 
-    /** Limits the number of further hits. */
+    /** Limits how many more faults are injected. */
     public StoreFaults atMost(long times) {
         mayHit = times;
         return this;

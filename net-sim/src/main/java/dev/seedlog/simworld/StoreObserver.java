@@ -1,6 +1,9 @@
 package dev.seedlog.simworld;
 
-/** Observes the writes of nodes to the {@link SimObjectStore} when they take effect. The node may have died before. */
+/**
+ * Observes writes to the {@link SimObjectStore} as they take effect. The node that sent a write may have crashed by
+ * then.
+ */
 public interface StoreObserver {
     /** An object was created or replaced. The observer must not change the content. */
     void onWritten(String node, String url, byte[] content);

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The machines with their listening ports, the links between them, the open connections and the object store. */
+/** The state of the simulated network: hosts, listening ports, links, open connections and the object store. */
 final class TcpNetwork {
 
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
@@ -36,19 +36,19 @@ final class TcpNetwork {
         return context;
     }
 
-    /** Adds a machine with an unused host name. */
+    /** Adds a host. The name must not already be in use. */
     SimMachine addMachine(String host) {
         SimMachine machine = new SimMachine(context, host, machines.size(), this::machineBooted);
         machines.put(host, machine);
         return machine;
     }
 
-    /** The machine with a host name. */
+    /** The host with this name. */
     @Nullable SimMachine machine(String host) {
         return machines.get(host);
     }
 
-    /** Old connections of a machine are reset after a reboot, when the peer sends something. */
+    /** After a host reboots, its old connections are reset when the peer sends data. */
     private void machineBooted(SimMachine machine) {
         for (Endpoint connection : List.copyOf(connections)) {
             connection.machineBooted(machine);
@@ -65,7 +65,7 @@ final class TcpNetwork {
         return List.copyOf(links.values());
     }
 
-    /** A free port of a machine. */
+    /** A free port on a host. */
     int freePort(SimMachine machine) {
         do {
             ephemeralPort = ephemeralPort == LAST_PORT ? FIRST_EPHEMERAL_PORT : ephemeralPort + 1;
@@ -114,7 +114,7 @@ final class TcpNetwork {
         connections.remove(connection);
     }
 
-    /** The open connections between two machines, oldest first. */
+    /** The open connections between two hosts, oldest first. */
     List<Endpoint> between(SimMachine one, SimMachine other) {
         return connections.stream().filter(connection -> connection.isBetween(one, other)).toList();
     }

@@ -13,7 +13,8 @@ final class TornSectors {
     private int decided;
 
     /**
-     * The mode of a file. With independent sectors alone, several adjacent sectors would almost never survive together.
+     * The pattern of data loss in a file. If sectors were always treated independently, a run of adjacent sectors would
+     * almost never survive together.
      */
     private enum Mode {
         /** All sectors were written back. */

@@ -7,11 +7,11 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trace of a run as a rolling hash of all deliveries, timers, disk operations, messages, faults and random numbers.
- * Two runs with equal hashes are equal.
+ * Summarizes a simulation run as a rolling hash of all deliveries, timers, disk operations, messages, faults and random
+ * numbers. Two runs with the same hash behaved identically.
  *
- * <p>The hash is saved every thousand entries, to find where two runs began to differ. With a sink, each entry is also
- * written as a line of text.
+ * <p>The hash is saved every thousand entries to help locate where two runs diverged. If a sink is set, each entry is
+ * also written to the sink as a line of text.
  */
 public final class Trace {
 
@@ -22,7 +22,7 @@ public final class Trace {
     private static final int ROTATION = 29;
     private static final int HEX_DIGITS = 16;
 
-    /** The kinds of entries. */
+    /** The types of trace entries. */
     enum Kind {
         TURN, TIMER, CONNECTED, ACCEPTED, BYTES, WRITABLE, CLOSED, MAIL, OPEN, READ, WRITE, TRUNCATE, FLUSH, FLUSHED,
         RENAME, DELETE, CREATE, DISK_FAULT, START, EXIT, KILL, POWER_CUT, PAUSE, RESUME, LINK, CLOCK, DRAW,

@@ -2,7 +2,7 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.RandomSource;
 
-/** A random stream whose numbers are part of the trace. */
+/** A random number stream that records every generated number in the simulation trace. */
 final class TracedRandom implements RandomSource {
 
     private final Trace trace;

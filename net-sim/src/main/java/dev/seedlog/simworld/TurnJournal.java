@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The disk operations of a shard in its current turn. If the process is killed during the turn, only a prefix of them
- * remains, and the last write may be incomplete. The others are undone.
+ * An undo journal for the disk operations in a shard's current event loop iteration. If the process is killed during
+ * the iteration, only a prefix of the operations is kept, and the last write may be partial. The remaining operations
+ * are undone.
  */
 final class TurnJournal {
 

@@ -8,8 +8,9 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Reports new leaders and high watermarks at the end of the turn, when its writes are on disk. A process that dies
- * during the turn reports nothing, because it has not written or sent all results of the turn.
+ * Defers reports of new leaders and high watermarks until the end of the event loop iteration, when the iteration's
+ * disk writes have been made. If the process dies midway, the reports are dropped, because not all of the iteration's
+ * results were written or sent.
  */
 final class TurnProbes implements Probes {
 
@@ -53,13 +54,13 @@ final class TurnProbes implements Probes {
         reports.add(() -> node.committed(topicId, directory, highWatermark, lastStableOffset));
     }
 
-    /** Reported at once, while the deleted segments are still there. */
+    /** Reported immediately, while the deleted segments are still there. */
     @Override
     public void deleted(Uuid topicId, String directory, long logStartOffset) {
         node.deleted(topicId, directory, logStartOffset);
     }
 
-    /** Reported at once, while the file is still there. */
+    /** Reported immediately, while the file is still there. */
     @Override
     public void refetched(Uuid topicId, String directory, String fileName) {
         node.refetched(topicId, directory, fileName);

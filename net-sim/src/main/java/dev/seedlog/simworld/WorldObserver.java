@@ -2,16 +2,16 @@ package dev.seedlog.simworld;
 
 import dev.seedlog.env.event.Event;
 
-/** Observes the events that programs report, and the {@link MachineEvent}s of the world itself. */
+/** Observes the events reported by simulated programs, and the {@link MachineEvent}s reported by the simulator. */
 @FunctionalInterface
 public interface WorldObserver {
 
     /** Ignores all events. */
     WorldObserver NONE = (node, event) -> {};
 
-    /** The name under which the events of the whole network are reported. */
+    /** The node name under which network-wide events are reported. */
     String NETWORK = "network";
 
-    /** An event of a node or its machine. */
+    /** Called for an event on a node or its host. */
     void onEvent(String node, Event event);
 }

@@ -1,16 +1,19 @@
 /**
- * The simulation of {@code dev.seedlog.env}: virtual time, a network, disks and an object store with faults. A run only
- * depends on the seed, the options and the programs. Begin with {@link dev.seedlog.simworld.SimWorld}.
+ * Implements {@code dev.seedlog.env} for deterministic simulation testing. Provides virtual time, and a network, disks
+ * and an object store with fault injection. A run depends only on the seed, the options and the programs. Start with
+ * {@link dev.seedlog.simworld.SimWorld}.
  *
- * <p>No class uses one of a level above its own:
+ * <p>The classes form the following layers, from top to bottom. No class depends on a higher layer.
  * <ol>
- * <li>{@code SimWorld} has the nodes, and {@code SimNetwork} the faults between them.
- * <li>{@code SimNode} starts and kills processes. {@code SimShard} runs a program in turns.
- * <li>{@code ShardNetwork}, {@code ShardDisk}, {@code ShardMail} and {@code ShardObjectStore} are the environment of a
- * program.
- * <li>{@code TcpNetwork} has the links, ports and connections of all machines, {@code SimObjectStore} their objects.
- * <li>{@code SimProcess} has the state of a process, {@code SimMachine} a disk and a clock.
- * <li>{@code SimContext} has virtual time, random streams and the trace.
+ *   <li>{@code SimWorld} holds the nodes, and {@code SimNetwork} injects network faults between them.
+ *   <li>{@code SimNode} starts and kills processes. {@code SimShard} runs a program's event loop, whose iterations are
+ *       called turns.
+ *   <li>{@code ShardNetwork}, {@code ShardDisk}, {@code ShardMail} and {@code ShardObjectStore} implement the
+ *       environment that a program sees.
+ *   <li>{@code TcpNetwork} holds the links, ports and connections of all hosts. {@code SimObjectStore} holds the stored
+ *       objects.
+ *   <li>{@code SimProcess} holds a process's state. {@code SimMachine} holds a host's disk and clock.
+ *   <li>{@code SimContext} provides virtual time, random number streams and the trace.
  * </ol>
  */
 @NullMarked
