@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The real directories of the machines of a run. Each is created on first use, and deleted with the run. */
+/**
+ * Manages a real temporary directory for each simulated host. The directories are created on first use and deleted when
+ * the run ends.
+ */
 final class Directories {
 
     /** All runs of a JVM use one name, so that a run repeats even if a path gets into a record. */

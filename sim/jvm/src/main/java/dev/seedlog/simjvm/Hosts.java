@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The names and addresses of the machines of a run, and the ports that their Java processes have used. */
+/** Resolves the names and addresses of simulated hosts, and tracks the ports that their Java processes have used. */
 final class Hosts {
 
     private final SimWorld world;
@@ -48,7 +48,10 @@ final class Hosts {
         return world.nodes().stream().map(SimNode::host).filter(host -> resolve(host).equals(address)).findFirst();
     }
 
-    /** The peer that an address means to a machine. A local port counts once it was listened at or forwarded. */
+    /**
+     * Resolves a destination address as seen from a host. A local port is routable once a process has listened on it or
+     * it has been forwarded.
+     */
     Optional<HostPort> route(String from, InetSocketAddress to) {
         InetAddress address = to.isUnresolved() ? resolve(to.getHostString()) : to.getAddress();
         return address.isLoopbackAddress() || address.isAnyLocalAddress()

@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
-/** One life of a Java process, as the program of a shard. Its threads run at the end of each turn. */
+/**
+ * One incarnation of a simulated Java process, from start to termination. The process runs as a single-shard program,
+ * and its threads run at the end of each event loop iteration.
+ */
 final class JavaProcess implements ShardProgram, HookedProcess {
 
     /** The end of each remedy for the misuse of a static field. */
@@ -156,7 +159,7 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         }
     }
 
-    /** Draws one of the threads that can run; null to end the turn. */
+    /** Picks a runnable thread at random, or returns null to end the turn. */
     @Nullable SimulatedThread nextThread() {
         if (hasExited || ++switchesInTurn > MAX_SWITCHES_IN_TURN) {
             nextTurn.startIn(Nanos.ofMillis(1));
@@ -238,7 +241,10 @@ final class JavaProcess implements ShardProgram, HookedProcess {
         uncaughtHandler = handler;
     }
 
-    /** Called after its threads were unwound. The Cleaner of a pool that stayed listed would keep the whole run. */
+    /**
+     * Called after its threads were unwound. The Cleaner of a pool that stayed listed would keep the entire run in
+     * memory.
+     */
     void release() {
         pools.clear();
         singletons.clear();

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitors that blocked threads hold. The monitors stay real: a thread that wants one of these waits in the
- * simulation until it can enter without blocking.
+ * Tracks the monitors held by blocked simulated threads. Threads still use real JVM monitors, so a thread that needs a
+ * held monitor waits in the simulation until it can enter the monitor without blocking.
  */
 final class Monitors {
 

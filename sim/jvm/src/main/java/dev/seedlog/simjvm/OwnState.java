@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * The things that one life of a process does not share with the JVM.
+ * State that is normally JVM-wide but is private to one incarnation of a simulated process.
  *
- * @param classes defines its classes, and so its static fields
- * @param properties all of its system properties
- * @param environment its variables besides those of the JVM
- * @param locales its default locale and time zone
+ * @param classes the class loader that gives the process its own classes and static fields
+ * @param properties the process's complete system properties
+ * @param environment the process's environment variables, in addition to the JVM's variables
+ * @param locales the process's default locale and time zone
  */
 public record OwnState(ProcessClassLoader classes, Properties properties, Map<String, String> environment,
         LocaleHooks locales) {

@@ -1,6 +1,9 @@
 package dev.seedlog.simjvm;
 
-/** A process has left the simulation, is stuck, or has exceeded a limit. The first line of the message says which. */
+/**
+ * Thrown when a simulated process attempts an operation that is not simulated, gets stuck, or exceeds a limit. The
+ * first line of the message gives the cause.
+ */
 public final class ProcessFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

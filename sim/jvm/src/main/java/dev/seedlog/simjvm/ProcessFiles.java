@@ -14,7 +14,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
-/** The files of one life of a process. Its end releases their locks, and writes nothing that was still in memory. */
+/**
+ * Tracks the files used by one incarnation of a simulated process. When the process terminates, its file locks are
+ * released, and data that is still buffered in memory is not written.
+ */
 final class ProcessFiles implements HookedFiles {
 
     private final Directories directories;

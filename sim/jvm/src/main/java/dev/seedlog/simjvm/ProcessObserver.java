@@ -5,7 +5,10 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import org.jspecify.annotations.Nullable;
 
-/** Observes a Java process. It is called in the middle of a turn, so it must schedule any fault as an event. */
+/**
+ * Observes a simulated Java process. Callbacks run in the middle of an event loop iteration, so an observer that
+ * injects a fault must schedule the fault as a separate event.
+ */
 public interface ProcessObserver {
 
     /** Whether {@link #onLog} wants the lines of a class. */
@@ -47,7 +50,7 @@ public interface ProcessObserver {
         return true;
     }
 
-    /** The process begins or ceases to listen at a port. */
+    /** The process starts or stops listening on a port. */
     default void onListen(int port, boolean isListening) {
     }
 

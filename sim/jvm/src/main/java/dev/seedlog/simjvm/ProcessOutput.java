@@ -7,7 +7,10 @@ import java.io.PrintStream;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 
-/** Passes lines of standard output to the process that prints them. A library may keep the stream beyond its run. */
+/**
+ * Captures standard output and attributes each line to the simulated process that printed it. A library may keep a
+ * reference to this stream after the run has ended.
+ */
 final class ProcessOutput extends OutputStream {
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();

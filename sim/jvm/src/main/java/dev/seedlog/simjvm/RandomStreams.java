@@ -6,12 +6,16 @@ import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 
 /**
- * The random numbers of a process. Libraries draw some only once in a JVM, as for the names of generated classes, and
- * these draws must not shift any others. So each calling class has its own streams, and each turn seeds them again.
+ * Provides deterministic random numbers to a simulated process. Libraries generate some random numbers only once per
+ * JVM, for example to name generated classes, and those calls must not change the numbers that other code gets. Each
+ * calling class therefore has its own streams, which are reseeded in every event loop iteration.
  */
 final class RandomStreams {
 
-    /** Finding the caller takes microseconds. After this many draws in a row, its stream stays for the turn. */
+    /**
+     * Identifying the caller takes microseconds. After this many consecutive calls from one class, that class's stream
+     * is used for the rest of the turn.
+     */
     private static final int MAX_LOOKUPS = 500;
 
     private final long seed;
@@ -19,7 +23,7 @@ final class RandomStreams {
     private final Map<String, SplittableRandom> streams = new HashMap<>();
     private final Map<String, Streak> streaks = new HashMap<>();
 
-    /** The latest draws of one kind, which all came from one stream. */
+    /** Counts the latest consecutive random numbers of one kind that came from the same stream. */
     private record Streak(SplittableRandom stream, int draws) {
     }
 

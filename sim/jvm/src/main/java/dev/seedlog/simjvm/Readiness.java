@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** The operations that a channel is ready for, with the selectors and the threads that wait for them. */
+/** Tracks which I/O operations a simulated channel is ready for, and the selectors and threads waiting for them. */
 final class Readiness {
 
     private final Channel channel;

@@ -13,7 +13,11 @@ import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the baton between the driver and the threads of a run. Only its holder touches their state. */
+/**
+ * A cooperative scheduler that runs one simulated thread at a time. Control passes between the simulated threads and
+ * the driver, which is the thread that runs the simulation. Only the thread that currently has control accesses the
+ * threads' state.
+ */
 final class Scheduler {
 
     private static final int MAX_THREADS = 1_000;
@@ -120,7 +124,7 @@ final class Scheduler {
         if (problem == null && !holder.isKilled()) {
             problem = watchdog.exceededLimit();
         }
-        // A thread that has begun to pass on the baton gets twice the time, but must not hang the driver either.
+        // A thread that has started to yield control gets twice the time, but must not hang the driver either.
         if (problem == null || !holder.abandon() && watchdog.stall(holder, heldNanos / 2) == null) {
             return false;
         }
@@ -134,7 +138,7 @@ final class Scheduler {
         if (holder.thread().getState() != Thread.State.BLOCKED) {
             return false;
         }
-        // One snapshot, because a thread that has just passed on the baton may hold a monitor for a moment.
+        // One snapshot, because a thread that has just yielded control may hold a monitor for a moment.
         List<ThreadInfo> all = List.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 1));
         return all.stream().filter(each -> each.getThreadId() == holder.thread().getId()
                 && each.getThreadState() == Thread.State.BLOCKED && byId.containsKey(each.getLockOwnerId()))

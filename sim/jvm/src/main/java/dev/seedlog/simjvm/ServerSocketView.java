@@ -8,7 +8,7 @@ import java.net.SocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** A listening channel as a ServerSocket. */
+/** Adapts a simulated listening channel to the {@code ServerSocket} API. */
 final class ServerSocketView extends ServerSocket {
 
     private final SimulatedServerChannel channel;

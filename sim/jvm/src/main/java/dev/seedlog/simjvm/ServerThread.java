@@ -11,8 +11,8 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks for other processes, in order. A task runs to its end even if its caller crashes or pauses, so it may
- * change state that all processes share, as the engine of an in-memory database does.
+ * Runs tasks in order on behalf of other simulated processes. A task runs to completion even if its caller crashes or
+ * is paused, so it can safely modify state shared by all processes, such as an in-memory database.
  */
 public final class ServerThread implements Runnable {
 

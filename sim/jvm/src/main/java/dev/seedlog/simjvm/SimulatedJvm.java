@@ -18,14 +18,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * The Java processes of one run. The thread that opens it, the driver, must run the world and close it. A JVM has one
- * run at a time, because all of them share static fields.
+ * Runs the Java processes of one simulation run. The thread that opens this object is called the driver. The driver
+ * must also run the simulation and close this object. A JVM supports only one run at a time, because runs share static
+ * fields.
  */
 public final class SimulatedJvm implements AutoCloseable {
 
     /**
-     * Spring Boot's threads for the whole JVM would belong to the first process, and its logs are captured.
-     * Netty's native transports would use real sockets.
+     * Spring Boot's JVM-wide threads would belong to the first process, and its logs are captured. Netty's native
+     * transports would use real sockets.
      */
     private static final Map<String, String> PROPERTIES = Map.of(
             "io.netty.transport.noNative", "true",
@@ -55,7 +56,7 @@ public final class SimulatedJvm implements AutoCloseable {
     }
 
     /**
-     * Begins a run, after that of any other thread has ended.
+     * Starts a run, first waiting for any other thread's run to finish.
      *
      * @throws IllegalStateException if the agent does not work, or if the caller is part of another run
      */
@@ -115,12 +116,14 @@ public final class SimulatedJvm implements AutoCloseable {
         }
     }
 
-    /** Lets a port of {@code localhost} lead to another machine, for each process that does not listen at it. */
+    /**
+     * Forwards a {@code localhost} port to another host, for every process that does not itself listen on that port.
+     */
     public void forward(int localPort, HostPort to) {
         hosts.forward(localPort, to);
     }
 
-    /** Deletes the directory of a machine whose process has ended in an earlier event. */
+    /** Deletes the directory of a host whose process has ended in an earlier event. */
     public void eraseFiles(String machine) {
         directories.erase(machine);
     }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A selector that waits in virtual time. Its keys keep the order of their registration. */
+/** A selector that waits in virtual time. Keys are kept in registration order. */
 final class SimulatedSelector extends AbstractSelector {
 
     private final JavaProcess process;

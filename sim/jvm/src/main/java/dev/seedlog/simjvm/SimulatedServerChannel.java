@@ -22,7 +22,7 @@ import java.util.Deque;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A listening socket on the simulated network. It listens at all addresses of its machine, with any backlog. */
+/** A listening socket on the simulated network. It listens on all of its host's addresses and has no backlog limit. */
 final class SimulatedServerChannel extends ServerSocketChannel implements Readiness.Source {
 
     private final JavaProcess process;

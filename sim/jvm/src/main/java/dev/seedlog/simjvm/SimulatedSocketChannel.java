@@ -29,15 +29,21 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A socket on a connection of the simulated network. */
+/** A socket channel backed by a simulated network connection. */
 final class SimulatedSocketChannel extends SocketChannel implements ConnectionHandler, Readiness.Source {
 
-    /** The other end. A service is a Java process that listens, and a caller one that has connected to this one. */
+    /**
+     * The type of peer. A service is a listening Java process, and a caller is a Java process that has connected to
+     * this process.
+     */
     private enum Peer {
         BROKER, SERVICE, CALLER
     }
 
-    /** The states of one direction. An output is ending while its FIN waits for room, an input once it has the FIN. */
+    /**
+     * The state of one direction of the connection. The output is {@code ENDING} while its FIN waits for buffer space.
+     * The input is {@code ENDING} once a FIN has been received.
+     */
     private enum StreamState {
         OPEN, ENDING, SHUT_DOWN
     }

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The inside of a Socket or a ServerSocket: blocking calls with timeouts, on a simulated channel. */
+/** Implements {@code Socket} and {@code ServerSocket} as blocking calls with timeouts on a simulated channel. */
 final class SimulatedSocketImpl extends SocketImpl {
 
     private final JavaProcess process;

@@ -17,10 +17,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A thread of a process: a platform thread that runs only while it holds the baton. */
+/**
+ * A thread in a simulated process. It is backed by a platform thread that runs only when the cooperative scheduler
+ * gives it control.
+ */
 final class SimulatedThread implements HookedThread {
 
-    /** The things that a thread waits for. An interrupt ends each wait except that for the driver. */
+    /** What a thread is waiting for. An interrupt ends every kind of wait except {@code DRIVER}. */
     enum Wait {
         NOTHING, UNPARK, TIME, SIGNAL, SOCKETS, DRIVER
     }
@@ -32,7 +35,7 @@ final class SimulatedThread implements HookedThread {
      * in a cold JVM, so a switch would come at another place in each run.
      */
     private static final int MAX_CLOCK_READS_IN_START = 100_000;
-    /** The same for the task of a server. H2 retries a whole statement in a loop while its key is locked. */
+    /** The same for the task of a server. H2 retries an entire statement in a loop while its key is locked. */
     private static final int MAX_CLOCK_READS_IN_TASK = 32;
     private static final int MAX_ENTERED = 16;
     private static final long MIN_IDLE_NANOS = 50_000;
@@ -49,7 +52,7 @@ final class SimulatedThread implements HookedThread {
     private final List<Object> entered = new ArrayList<>();
     /** The random numbers of the static initializers in progress. */
     private final Deque<SplittableRandom> initializers = new ArrayDeque<>();
-    /** Set while it has the baton. The thread clears it to pass on the baton, the driver to abandon it. */
+    /** Set while this thread has control. Cleared by the thread when it yields, or by the driver to abandon it. */
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private Wait wait = Wait.NOTHING;
     private @Nullable Object wantedMonitor;
@@ -57,7 +60,7 @@ final class SimulatedThread implements HookedThread {
     private boolean isStarted;
     private boolean hasEnded;
     private boolean hasPermit;
-    /** The interrupt status while it is blocked. The real one would end the wait for the baton. */
+    /** The interrupt status while the thread is blocked. A real interrupt would end its wait to be scheduled. */
     private boolean isInterrupted;
     private volatile boolean isKilled;
     private String localRandomUser = "";
@@ -111,7 +114,7 @@ final class SimulatedThread implements HookedThread {
         return timeout.armed() ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
     }
 
-    // ---- the baton ----
+    // ---- cooperative scheduling ----
 
     boolean canRun() {
         return wait == Wait.NOTHING && (wantedMonitor == null || scheduler.monitors().owner(wantedMonitor) == null);
@@ -137,7 +140,7 @@ final class SimulatedThread implements HookedThread {
         }
     }
 
-    /** Gives it the baton. The native thread starts only now, so {@code run()} needs no hook. */
+    /** Gives this thread control. The native thread is not started until now, so {@code run()} needs no hook. */
     void resume() {
         scheduler.monitors().onResumed(this);
         timeout.stop();
@@ -162,7 +165,7 @@ final class SimulatedThread implements HookedThread {
     }
 
     /**
-     * Passes on the baton until the thread is woken or its timeout expires.
+     * Yields control until the thread is woken or its timeout expires.
      *
      * @throws ProcessKilled if its process has ended
      */
@@ -217,7 +220,7 @@ final class SimulatedThread implements HookedThread {
         }
     }
 
-    /** Blocks a thread that polls. Each further round takes longer, so that a polling loop lets time pass. */
+    /** Blocks a thread that polls. Each successive round takes longer, so that a polling loop lets time pass. */
     void idle(Wait kind) {
         block(kind, idleNanos);
         idleNanos = Math.min(2 * idleNanos, MAX_IDLE_NANOS);
@@ -247,7 +250,7 @@ final class SimulatedThread implements HookedThread {
         return isKilled;
     }
 
-    /** Makes it unwind when it next gets the baton. */
+    /** Makes the thread unwind its stack the next time it is scheduled. */
     void kill() {
         isKilled = true;
         wait = Wait.NOTHING;
@@ -259,12 +262,12 @@ final class SimulatedThread implements HookedThread {
         }
     }
 
-    /** Keeps the thread from passing on the baton. Returns false if it has just begun to. */
+    /** Prevents the thread from yielding control. Returns false if it has already started to yield. */
     boolean abandon() {
         return isRunning.compareAndSet(true, false);
     }
 
-    /** Takes the baton from an abandoned thread, which then unwinds on its own. */
+    /** Takes control away from an abandoned thread, which then unwinds on its own. */
     void unwindAbandoned() {
         isKilled = true;
         Baton.abandon(this);
@@ -311,8 +314,9 @@ final class SimulatedThread implements HookedThread {
     }
 
     /**
-     * Whether the other threads of its process must wait. The JVM would block one that uses a class in initialization,
-     * without passing on the baton. So they only run if the initializer waits for one of them.
+     * Whether the process's other threads must wait for this thread's static initializer. A thread that uses a class
+     * during its initialization would block inside the JVM without yielding control. The other threads therefore run
+     * only if the initializer is waiting for one of them.
      */
     boolean excludesOthers() {
         return ownInitializers > 0 && wait != Wait.UNPARK && wait != Wait.SIGNAL && (wait != Wait.NOTHING || canRun());

@@ -10,7 +10,7 @@ import java.net.SocketException;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** A channel as a Socket. */
+/** Adapts a simulated socket channel to the {@code Socket} API. */
 final class SocketView extends Socket {
 
     private final SimulatedSocketChannel channel;

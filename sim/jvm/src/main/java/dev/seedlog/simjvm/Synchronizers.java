@@ -8,7 +8,10 @@ import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Looks into the locks and conditions of {@code java.util.concurrent.locks}, which the agent has opened. */
+/**
+ * Accesses the internal state of locks and conditions in {@code java.util.concurrent.locks}. The Java agent opens that
+ * package for reflection.
+ */
 final class Synchronizers {
 
     private static final Field OWNER = field(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");

@@ -1,6 +1,9 @@
 package dev.seedlog.simjvm;
 
-/** A daemon thread in place of a virtual one, whose carriers and timers would belong to the whole JVM. */
+/**
+ * A daemon thread that substitutes for a virtual thread in a simulation. A real virtual thread would depend on JVM-wide
+ * carrier threads and timers.
+ */
 final class VirtualThreadStandIn extends Thread {
 
     VirtualThreadStandIn(String name, Runnable task, boolean inheritsThreadLocals) {

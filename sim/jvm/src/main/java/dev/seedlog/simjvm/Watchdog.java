@@ -4,7 +4,10 @@ import dev.seedlog.base.Nanos;
 import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The limits of a run in real time and memory. The driver checks them, also while it waits for the baton. */
+/**
+ * Enforces a simulation run's limits on real time and memory. The driver thread checks the limits, including while it
+ * waits for simulated threads to yield control.
+ */
 final class Watchdog {
 
     static final boolean IS_DEBUGGED = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -47,7 +50,7 @@ final class Watchdog {
         return usedHeapMb() - minHeapMb > maxGrowthMb;
     }
 
-    /** The sentence for a thread that has held the baton for too long, or null. */
+    /** Returns an error message if the thread has run for too long without yielding, otherwise null. */
     @Nullable String stall(SimulatedThread holder, long heldNanos) {
         if (IS_DEBUGGED || heldNanos < Nanos.ofSeconds(maxStallSeconds)) {
             return null;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The entry point of the agent. It never stops the JVM: a problem only fails the tests that need the agent. */
+/** The Java agent's entry point. An agent failure never stops the JVM; it only fails the tests that need the agent. */
 public final class Agent {
 
     /** This class must not use them, or the application's class loader would define them. */

@@ -11,7 +11,10 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Redirects calls, method references and reads of fields to their hooks, and announces each entry of a monitor. */
+/**
+ * Rewrites bytecode to redirect method calls, method references and field reads to their hooks. Also notifies the
+ * simulator before each monitor entry.
+ */
 final class CallRewriter extends MethodVisitor {
 
     private static final StaticCall BEFORE_MONITOR_ENTER = StaticCall.of(ThreadHooks.class, "beforeMonitorEnter");

@@ -17,7 +17,10 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
-/** A class on the test's class path. It is read and rewritten once, and defined for each life of a process. */
+/**
+ * A class file on the test's class path. The file is read and rewritten once, and the class is then defined separately
+ * for each incarnation of a simulated process.
+ */
 final class ClassFile {
     private static final Map<ClassLoader, Map<String, Optional<ClassFile>>> KNOWN = new ConcurrentHashMap<>();
     private static final Map<String, Origin> ORIGINS = new ConcurrentHashMap<>();
@@ -26,12 +29,12 @@ final class ClassFile {
     private final Origin origin;
     private byte @Nullable [] rewritten;
 
-    /** The kinds of entries of a class path. */
+    /** The types of class path entries. */
     enum Kind {
         DIRECTORY, LIBRARY, JDBC_DRIVER
     }
 
-    /** An entry of the class path. Libraries read their versions from its manifest. */
+    /** A class path entry. Includes the manifest, because libraries read their version from it. */
     record Origin(Kind kind, CodeSource source, @Nullable Manifest manifest) {
     }
 

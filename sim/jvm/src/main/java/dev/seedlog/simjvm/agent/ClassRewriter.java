@@ -16,7 +16,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Passes each method of a class through the rewriters that its {@link Treatment} asks for. */
+/** Instruments a class by passing each method through the bytecode rewriters that its {@link Treatment} requires. */
 final class ClassRewriter extends ClassVisitor {
 
     private static final int VERSION_POSITION = 6;

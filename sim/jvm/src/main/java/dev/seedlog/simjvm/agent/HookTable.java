@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The methods with a {@link Hook} annotation, by the members that they name. */
+/** An index of the methods annotated with {@link Hook}, keyed by the methods and fields that they intercept. */
 final class HookTable {
 
     private static final List<Class<?>> HOOK_CLASSES = List.of(ThreadHooks.class, ValueHooks.class, ProcessHooks.class,
@@ -29,7 +29,7 @@ final class HookTable {
             LocaleHooks.class,
             EscapeHooks.class, FileHooks.class, NetworkHooks.class, LogHooks.class, MethodTypeHooks.class);
 
-    /** The hook of one member. */
+    /** The hook for one intercepted method or field. */
     record Entry(String member, At at, StaticCall hook, StaticCall guard) {
     }
 

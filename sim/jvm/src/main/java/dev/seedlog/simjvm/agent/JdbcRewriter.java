@@ -5,7 +5,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Lets a process replace the connections that any JDBC driver or data source returns. */
+/** Instruments JDBC drivers and data sources so that a simulated process can replace the connections they return. */
 final class JdbcRewriter extends MethodVisitor {
 
     private static final Type CONNECTION = Type.getObjectType("java/sql/Connection");

@@ -4,7 +4,10 @@ import dev.seedlog.simjvm.hook.ValueHooks;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Announces the class that uses ThreadLocalRandom. Kafka's clients do so in each poll, too often for a stack walk. */
+/**
+ * Instruments {@code ThreadLocalRandom} calls to tell the simulator which class is calling. Kafka's clients make such
+ * calls in every poll, which is too often to identify the caller by walking the stack.
+ */
 final class LocalRandomRewriter extends MethodVisitor {
 
     private static final StaticCall ON_LOCAL_RANDOM = StaticCall.of(ValueHooks.class, "onLocalRandom");

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * Silences a logger of Seedlog in a simulation, because hundreds of runs would flood the user's log. A proxy fits SLF4J
- * 2 as well as 1.7, which Kafka's clients bring.
+ * Silences a Seedlog logger during simulation, because hundreds of runs would flood the user's log. A dynamic proxy is
+ * used because it works with both SLF4J 2 and SLF4J 1.7, which Kafka's clients depend on.
  */
 record NodeLogger(Logger target) implements InvocationHandler {
 

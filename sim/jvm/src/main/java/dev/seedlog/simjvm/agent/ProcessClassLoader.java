@@ -12,13 +12,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the classes of the test's class path again for one life of a process, which so has static fields of its own.
- * Their static initializers are simulated like other code, so the threads that they start end with the process.
+ * Gives each incarnation of a simulated process its own static fields by reloading classes from the test's class path.
+ * The static initializers of those classes run inside the simulation, so any threads they start terminate with the
+ * process.
  *
- * <p>A shared class sees only the test's classes. So the shared ones must include all types in their signatures.
+ * <p>Some classes are shared with the test instead of being reloaded. A shared class cannot see reloaded classes, so
+ * every type in its signatures must also be shared.
  */
 public final class ProcessClassLoader extends URLClassLoader {
-    /** The kit reads the objects of Kafka's clients, logging is bound once, and a JVM loads a native library once. */
+    /**
+     * These packages must be shared: the test kit inspects Kafka client objects, logging is bound only once, and a JVM
+     * can load a native library only once.
+     */
     private static final List<String> SHARED = List.of("org.apache.kafka.clients.", "org.apache.kafka.common.",
             "org.apache.kafka.server.", "org.apache.kafka.shaded.", "org.apache.kafka.streams.", "ch.qos.logback.",
             "org.apache.logging.", "org.rocksdb.", "org.xerial.snappy.", "com.github.luben.zstd.", "net.jpountz.",
@@ -30,7 +35,7 @@ public final class ProcessClassLoader extends URLClassLoader {
     private final Consumer<String> onDefined;
 
     /**
-     * @param isShared selects further classes of the test by their names
+     * @param isShared selects additional classes to share with the test, by name
      * @param sharesLibraries whether only the classes in directories are defined again
      * @param onDefined gets the name of each class that it defines
      */

@@ -5,7 +5,10 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Reports the reads and writes of static fields, except those of the JDK and those that tools have generated. */
+/**
+ * Instruments static field reads and writes to report them to the simulator. Skips JDK fields and tool-generated
+ * fields.
+ */
 final class StaticAccessRewriter extends MethodVisitor {
     private static final StaticCall ON_READ = StaticCall.of(StaticFields.class, "onRead");
     private static final StaticCall ON_WRITE = StaticCall.of(StaticFields.class, "onWrite");

@@ -4,7 +4,10 @@ import java.net.URL;
 import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
-/** The users of a class's static fields, which decides how its initializer and its accesses are rewritten. */
+/**
+ * How widely a class's static fields are shared. The scope determines how the class's static initializer and static
+ * field accesses are rewritten.
+ */
 public enum StaticsScope {
     /** All processes and runs share those of a library. Its initializer runs once, so outside of the simulation. */
     LIBRARY,

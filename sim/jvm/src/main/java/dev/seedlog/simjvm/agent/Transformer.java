@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
-/** Rewrites some classes of the JDK in place, and those of the application and its libraries when they are loaded. */
+/**
+ * Instruments classes for simulation. Selected JDK classes are rewritten in place, and application and library classes
+ * are rewritten as they load.
+ */
 final class Transformer implements ClassFileTransformer {
 
     /** The static fields of these would otherwise keep the pool or the directory of the first process. */
@@ -28,7 +31,7 @@ final class Transformer implements ClassFileTransformer {
     private Transformer() {
     }
 
-    /** @throws NoSuchMethodException if the JDK lacks a method that must be hooked */
+    /** @throws NoSuchMethodException if the JDK is missing a method that must be hooked */
     static void install(Instrumentation jvm)
             throws IOException, ReflectiveOperationException, UnmodifiableClassException {
         Transformer transformer = new Transformer();

@@ -10,8 +10,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Lets a killed thread leave a method without effects. Each exception handler gets a check before its first call, jump
- * or write. A handler that begins by releasing a lock still does so, because other processes may share that lock.
+ * Instruments exception handlers so that a killed thread unwinds its stack without side effects. Each handler checks
+ * whether the thread was killed before the handler's first call, jump or write. A handler that starts by releasing a
+ * lock still releases it, because other processes may share the lock.
  */
 final class UnwindRewriter extends MethodVisitor {
 
@@ -20,7 +21,10 @@ final class UnwindRewriter extends MethodVisitor {
     private static final Set<String> RELEASES =
             Set.of("unlock", "unlockRead", "unlockWrite", "readLock", "writeLock", "fullyUnlock");
 
-    /** The marks in {@link Label#info}. Labels have identity hashes, which are all equal in this JVM. */
+    /**
+     * Per-label state, stored in {@link Label#info} instead of a hash map. Labels use identity hash codes, which are
+     * all equal in this JVM.
+     */
     private enum LabelState {
         HANDLER_AHEAD, PASSED
     }

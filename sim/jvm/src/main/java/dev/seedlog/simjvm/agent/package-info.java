@@ -1,6 +1,7 @@
 /**
- * The Java agent that connects the JDK and the application to the hooks. Begin with {@link
- * dev.seedlog.simjvm.agent.ClassRewriter}. No rewriter computes stack frames, so none of them loads a class.
+ * The Java agent that instruments the JDK and the application to call the simulator's hooks. Start with
+ * {@link dev.seedlog.simjvm.agent.ClassRewriter}. The rewriters never compute stack map frames, so they never need to
+ * load classes.
  */
 @NullMarked
 package dev.seedlog.simjvm.agent;

@@ -4,12 +4,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The right to run. At most one simulated thread of the JVM holds it, and passes it on when it blocks. */
+/**
+ * Records which thread has control under the cooperative scheduler. At most one simulated thread in the JVM has control
+ * at a time, and that thread yields control when it blocks.
+ */
 public final class Baton {
 
     private static volatile @Nullable HookedThread holder;
     private static volatile @Nullable Thread driver;
-    /** The threads that did not return the baton. They unwind at their next hook. */
+    /** The threads that failed to yield control. They unwind at their next hook. */
     private static volatile HookedThread[] abandoned = {};
 
     private Baton() {
@@ -19,7 +22,7 @@ public final class Baton {
         return holder;
     }
 
-    /** Gives the baton to a thread, or for null back to the driver. */
+    /** Gives control to a thread, or back to the driver if the argument is null. */
     public static void passTo(@Nullable HookedThread thread) {
         holder = thread;
     }
@@ -34,7 +37,7 @@ public final class Baton {
         return driver == Thread.currentThread();
     }
 
-    /** Takes the baton from a killed thread that does not return it. */
+    /** Takes control away from a killed thread that does not yield. */
     public static synchronized void abandon(HookedThread thread) {
         abandoned = Stream.concat(Stream.of(abandoned), Stream.of(thread)).toArray(HookedThread[]::new);
         holder = null;

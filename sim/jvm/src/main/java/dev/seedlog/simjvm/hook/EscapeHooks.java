@@ -2,7 +2,10 @@ package dev.seedlog.simjvm.hook;
 
 import dev.seedlog.simjvm.hook.Hook.At;
 
-/** Rejects the ways out of the simulation. Static initializers may take them, for example to unpack native code. */
+/**
+ * Rejects operations that would bypass the simulation, such as using a real socket. Static initializers are exempt, for
+ * example so that they can unpack native code.
+ */
 public final class EscapeHooks {
 
     private static final String FAKE = "give the application an in-memory fake";

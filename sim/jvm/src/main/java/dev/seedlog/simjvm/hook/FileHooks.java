@@ -14,11 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each process a private temporary directory, and rejects changes of other files.
+ * Gives each simulated process a private temporary directory, and rejects changes to files outside it.
  *
- * <p>Libraries read {@code java.io.tmpdir} once in a JVM, so its value cannot differ between processes. The agent
- * therefore marks it with two more separators. {@code /tmp///state} still means {@code /tmp/state} to other threads and
- * to static initializers, which may unpack native code. A process that makes a File or Path of it gets its own file.
+ * <p>Libraries read {@code java.io.tmpdir} only once per JVM, so the value cannot differ between processes. The agent
+ * instead marks the value by appending two extra separators. When a simulated process creates a {@code File} or
+ * {@code Path} from a marked path such as {@code /tmp///state}, the path is redirected to the process's private
+ * directory. The same path still means {@code /tmp/state} to threads outside the simulation and to static initializers,
+ * which may unpack native code.
  */
 public final class FileHooks {
 
@@ -192,7 +194,7 @@ public final class FileHooks {
         }
     }
 
-    /** A test may query the store of a crashed process. Its native memory is freed, so the JVM would crash. */
+    /** A test may query the RocksDB store of a crashed process. Its native memory is freed, so the JVM would crash. */
     @Hook(at = At.ENTRY, of = {ROCKS + "get", ROCKS + "newIterator", ROCKS + "getLongProperty", ROCKS + "put",
         ROCKS + "delete", ROCKS + "write", ROCKS + "flush"})
     public static void onRocksDbUsed(Object database) {

@@ -5,12 +5,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Names the methods that the agent connects to a hook. A hook's parameters are the receiver, then the arguments. */
+/**
+ * Marks a method as a hook, and lists the target methods that the Java agent intercepts with it. The hook's parameters
+ * are the target's receiver followed by the target's arguments.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Hook {
 
-    /** The places of hooks. */
+    /** Where the hook is inserted. */
     enum At {
         /** The hook replaces calls of the method, which may be native. */
         CALL,

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** The files of a simulated process, as the hooks see them. */
 public interface HookedFiles {
 
-    /** The directory of its machine, which exists after this call. */
+    /** The directory of the process's host, which is created if necessary. */
     Path directory();
 
     /** Whether a file is in that directory. */

@@ -12,7 +12,10 @@ import java.util.Properties;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated process, as the hooks see it. Only the holder of the {@link Baton} calls these methods. */
+/**
+ * The interface through which hooks access a simulated process. Only the currently scheduled thread (see {@link Baton})
+ * calls these methods.
+ */
 public interface HookedProcess {
 
     void start(Thread thread);
@@ -26,7 +29,7 @@ public interface HookedProcess {
 
     List<Thread> shutdownHooks();
 
-    /** Runs the shutdown hooks and ends the process. It does not return. */
+    /** Runs the shutdown hooks and terminates the process. It does not return. */
     void exit(int status);
 
     /** Fails the run, because the caller does something that is not simulated. It does not return. */
@@ -75,7 +78,7 @@ public interface HookedProcess {
     /** A KafkaConsumer or KafkaShareConsumer returns these ConsumerRecords. */
     void onPoll(Object records);
 
-    /** Returns a JDBC connection or its replacement. The bootstrap class loader lacks the types of JDBC. */
+    /** Returns a JDBC connection or its replacement. The bootstrap class loader cannot see the JDBC types. */
     Object onJdbcConnection(Object connection, Object source);
 
     boolean isLogged(Level level, String className);

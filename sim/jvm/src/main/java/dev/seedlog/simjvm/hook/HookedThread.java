@@ -2,7 +2,10 @@ package dev.seedlog.simjvm.hook;
 
 import org.jspecify.annotations.Nullable;
 
-/** A simulated thread, as the hooks see it. Only the holder of the {@link Baton} calls these methods. */
+/**
+ * The interface through which hooks access a simulated thread. Only the currently scheduled thread (see {@link Baton})
+ * calls these methods.
+ */
 public interface HookedThread {
 
     /** The timeout of a wait without one. */
@@ -34,7 +37,7 @@ public interface HookedThread {
 
     long epochMs();
 
-    /** The next random number of a stream. Additional draws from one stream leave the others as they are. */
+    /** The next random number from a stream. Using one stream does not affect the other streams. */
     long random(String stream);
 
     /** A class uses ThreadLocalRandom. */
@@ -63,6 +66,6 @@ public interface HookedThread {
 
     void signal(Object monitor, int maxThreads);
 
-    /** Passes on the baton for the last time. */
+    /** Yields control for the last time. */
     void onExit();
 }

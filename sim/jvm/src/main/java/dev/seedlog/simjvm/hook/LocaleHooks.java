@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
-/** The default locale and time zone of a process that has its own properties. An instance holds those of one life. */
+/**
+ * Hooks that provide a separate default locale and time zone to a simulated process with its own system properties.
+ * Each instance holds the defaults for one incarnation of the process.
+ */
 public final class LocaleHooks {
     private static final String LOCALE = "Ljava/util/Locale;";
     private static final String CATEGORY = "Ljava/util/Locale$Category;";
@@ -17,7 +20,7 @@ public final class LocaleHooks {
     private Locale locale = Locale.getDefault();
     private TimeZone zone = TimeZone.getDefault();
 
-    /** Begins with the defaults of the JVM, unless a process is started with these properties or variables. */
+    /** Starts with the defaults of the JVM, unless a process is started with these properties or variables. */
     public LocaleHooks(Map<String, String> properties, Map<String, String> environment) {
         String language = properties.get("user.language");
         if (language != null) {

@@ -15,8 +15,8 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 
 /**
- * Passes the log lines of a simulated thread to its process. The logging provider does not see them, so a run does not
- * depend on its configuration.
+ * Redirects a simulated thread's log lines to its simulated process. The lines bypass the logging backend, so a run
+ * does not depend on the logging configuration.
  */
 public final class LogHooks {
 

@@ -7,8 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes method types by the names of their classes. The JDK interns them by identity hashes, which are all equal in
- * this JVM, so linking a lambda would search thousands of types. This class must not use a lambda itself.
+ * Speeds up lambda linking by hashing method types by class name. The JDK interns method types using identity hash
+ * codes, which are all equal in this JVM, so linking a lambda would otherwise search thousands of types. This class
+ * must not use lambdas itself.
  */
 public final class MethodTypeHooks {
 

@@ -5,7 +5,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 
-/** The JDK's internal methods that hooks replace. The baton itself is passed with them. */
+/**
+ * Provides direct access to the JDK's internal thread operations, bypassing the hooks. The cooperative scheduler uses
+ * these operations to switch threads.
+ */
 public final class NativeThreads {
 
     private static final MethodHandle PARK;

@@ -6,7 +6,7 @@ import java.net.SocketImplFactory;
 import java.nio.channels.spi.SelectorProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Sockets, host names, and the state that the JDK's HTTP clients keep for a whole JVM. */
+/** Hooks for sockets, host name resolution, and the JVM-wide state of the JDK's HTTP clients. */
 public final class NetworkHooks {
 
     private static final String ADDRESS = "java/net/InetAddress.";
@@ -57,7 +57,7 @@ public final class NetworkHooks {
         return Baton.isScheduled() ? ProcessHooks.ownInstance(shared.getClass()) : shared;
     }
 
-    /** A thread of the whole JVM would drain an unread response. With this limit, its connection is closed. */
+    /** A JVM-wide thread would drain an unread response. With this limit, its connection is closed. */
     @Hook(at = At.READ, of = MAX_DRAINED + "I")
     public static int maxDrainedBytes(int shared) {
         return Baton.isScheduled() ? -1 : shared;

@@ -11,7 +11,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The things that a JVM has once, and each simulated process for itself: its end and its pools. */
+/** Hooks that give each simulated process its own version of JVM-wide facilities, such as shutdown and thread pools. */
 public final class ProcessHooks {
 
     private static final String POLL = ".poll(Ljava/time/Duration;)Lorg/apache/kafka/clients/consumer/ConsumerRecords;";

@@ -1,6 +1,9 @@
 package dev.seedlog.simjvm.hook;
 
-/** Unwinds a thread whose process has ended. Rewritten code runs neither its catch blocks nor its finally blocks. */
+/**
+ * Thrown to unwind a thread whose simulated process has terminated. Instrumented code skips both catch blocks and
+ * finally blocks during the unwinding.
+ */
 public final class ProcessKilled extends Error {
 
     private static final long serialVersionUID = 1L;

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** The system properties and the environment of a process that has its own. */
+/** Hooks that let a simulated process have its own system properties and environment variables. */
 public final class PropertyHooks {
     private static final String SYSTEM = "java/lang/System.";
     private static final String STRING = "Ljava/lang/String;";

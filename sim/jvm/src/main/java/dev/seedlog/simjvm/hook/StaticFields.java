@@ -12,8 +12,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a run from depending on earlier ones through static fields. It seeds random generators before each run, and
- * undoes the changes of counters after it.
+ * Prevents static fields from leaking state between simulation runs. Reseeds static random number generators before
+ * each run, and restores static counters afterwards.
  */
 public final class StaticFields {
 
@@ -23,7 +23,7 @@ public final class StaticFields {
     private static final Queue<Counter> COUNTERS = new ConcurrentLinkedQueue<>();
     private static volatile long runSeed;
 
-    /** An AtomicInteger or an AtomicLong. */
+    /** Saves and restores the value of a static {@code AtomicInteger} or {@code AtomicLong}. */
     private static final class Counter {
 
         private final Number atomic;

@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Threads, parking and monitors. All of {@code java.util.concurrent} is built on these, and runs as it is. */
+/**
+ * Hooks for threads, parking and monitors. All of {@code java.util.concurrent} is built on these primitives, so it
+ * needs no separate simulation.
+ */
 public final class ThreadHooks {
 
     private static final String THREAD = "java/lang/Thread.";

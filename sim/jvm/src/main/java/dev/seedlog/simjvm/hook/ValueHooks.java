@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The values that differ from run to run or from machine to machine: clocks, random numbers, processors. */
+/**
+ * Hooks for values that would otherwise differ between runs or hosts: clocks, random numbers and the processor count.
+ */
 public final class ValueHooks {
 
-    /** The number of processors of every simulated machine. */
+    /** The number of processors on every simulated host. */
     static final int PROCESSORS = 2;
 
     private static final String LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom.";
@@ -89,7 +91,10 @@ public final class ValueHooks {
         return new Random(Baton.require().random(stream));
     }
 
-    /** Each JVM draws the iteration order of {@code Set.of}. It is fixed for all threads, because they copy sets. */
+    /**
+     * Each JVM randomizes the iteration order of {@code Set.of}. This hook fixes the order for all threads, because
+     * they copy sets.
+     */
     @Hook(at = At.READ, of = "java/util/ImmutableCollections.SALT32L")
     public static long iterationSalt(long drawn) {
         return 0;

@@ -1,8 +1,9 @@
 /**
- * The methods that rewritten code calls. Each {@link dev.seedlog.simjvm.hook.Hook} names its place in the JDK. A thread
- * without the {@link dev.seedlog.simjvm.hook.Baton} gets the JDK's own behavior.
+ * The hook methods that instrumented code calls. Each {@link dev.seedlog.simjvm.hook.Hook} annotation identifies the
+ * JDK code to intercept. Threads that are not running under the cooperative scheduler (see
+ * {@link dev.seedlog.simjvm.hook.Baton}) get the normal JDK behavior.
  *
- * <p>The agent defines these classes in the bootstrap class loader, so they use nothing but the JDK.
+ * <p>The agent defines these classes in the bootstrap class loader, so they can depend only on the JDK.
  */
 @NullMarked
 package dev.seedlog.simjvm.hook;
