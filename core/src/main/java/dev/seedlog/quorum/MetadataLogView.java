@@ -28,7 +28,7 @@ final class MetadataLogView implements RaftLogView {
         log.write();
         List<EpochEntry> epochs = epochs();
         return new OffsetAndEpoch(log.logEndOffset(),
-                epochs.isEmpty() ? epochAtStart() : epochs.get(epochs.size() - 1).epoch());
+                epochs.isEmpty() ? earliestSnapshotEpoch() : epochs.get(epochs.size() - 1).epoch());
     }
 
     @Override
@@ -46,7 +46,7 @@ final class MetadataLogView implements RaftLogView {
             found++;
         }
         if (found < 0) {
-            return new OffsetAndEpoch(log.logStartOffset(), epochAtStart());
+            return new OffsetAndEpoch(log.logStartOffset(), earliestSnapshotEpoch());
         }
         long end = found + 1 < entries.size() ? entries.get(found + 1).startOffset() : log.logEndOffset();
         return new OffsetAndEpoch(end, entries.get(found).epoch());
@@ -60,7 +60,7 @@ final class MetadataLogView implements RaftLogView {
         return log.logEndOffset() == log.logStartOffset() ? List.of() : log.leaderEpochs().entries();
     }
 
-    private int epochAtStart() {
+    private int earliestSnapshotEpoch() {
         SnapshotId snapshot = earliestSnapshotId();
         return snapshot.isPresent() ? snapshot.epoch() : 0;
     }
@@ -72,7 +72,7 @@ final class MetadataLogView implements RaftLogView {
 
     @Override
     public SnapshotId earliestSnapshotId() {
-        return log.logStartOffset() == 0 ? SnapshotId.NONE : snapshots.endingAt(log.logStartOffset());
+        return log.logStartOffset() == 0 ? SnapshotId.NONE : snapshots.earliestFrom(log.logStartOffset());
     }
 
     @Override

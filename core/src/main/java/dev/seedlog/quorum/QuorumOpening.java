@@ -244,8 +244,7 @@ final class QuorumOpening {
 
     private void open() {
         long start = requireLog().logStartOffset();
-        if (start > 0 && !snapshots.endingAt(start).isPresent()
-                && snapshots.upTo(requireLog().logEndOffset()).endOffset() < start) {
+        if (start > 0 && snapshots.upTo(requireLog().logEndOffset()).endOffset() < start) {
             throw new CorruptFileException(requireLog().directory(), "the log begins at offset " + start
                     + ", and there is no snapshot of the records before it");
         }

@@ -69,10 +69,10 @@ final class SnapshotStore {
         return sizes.isEmpty() ? SnapshotId.NONE : sizes.firstKey();
     }
 
-    /** The snapshot that ends at an offset, or {@link SnapshotId#NONE}. */
-    SnapshotId endingAt(long offset) {
-        SnapshotId found = sizes.floorKey(new SnapshotId(offset, Integer.MAX_VALUE));
-        return found != null && found.endOffset() == offset ? found : SnapshotId.NONE;
+    /** The earliest snapshot that ends at or after an offset, or {@link SnapshotId#NONE}. */
+    SnapshotId earliestFrom(long offset) {
+        SnapshotId found = sizes.ceilingKey(new SnapshotId(offset, 0));
+        return found == null ? SnapshotId.NONE : found;
     }
 
     /** The latest snapshot that ends at or before an offset, or {@link SnapshotId#NONE}. */

@@ -16,14 +16,20 @@ public interface RaftLogView {
 
     /**
      * The largest epoch up to {@code epoch}, and its end offset. Without such an epoch, the log start offset and the
-     * epoch of the snapshot there, or 0.
+     * epoch of the {@linkplain #earliestSnapshotId earliest snapshot}, or 0.
      */
     OffsetAndEpoch endOffsetForEpoch(int epoch);
 
     /** The latest complete snapshot, or {@link SnapshotId#NONE}. */
     SnapshotId latestSnapshotId();
 
-    /** The snapshot that ends at the log start offset; {@link SnapshotId#NONE} if the log starts at 0. */
+    /**
+     * The earliest snapshot that covers all records before the log start offset; {@link SnapshotId#NONE} if the log
+     * starts at 0. The log may be missing the end offsets of epochs before this snapshot's epoch.
+     *
+     * <p>The snapshot usually ends at the log start offset. It ends later if the node crashed after retention deleted
+     * a snapshot, but before the new log start offset was durable.
+     */
     SnapshotId earliestSnapshotId();
 
     /** The size of a complete snapshot; -1 if it does not exist. */

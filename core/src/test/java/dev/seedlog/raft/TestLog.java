@@ -57,7 +57,7 @@ final class TestLog implements RaftLogView {
     @Override
     public SnapshotId earliestSnapshotId() {
         for (SnapshotId id : snapshots.keySet()) {
-            if (startOffset > 0 && id.endOffset() == startOffset) {
+            if (startOffset > 0 && id.endOffset() >= startOffset) {
                 return id;
             }
         }

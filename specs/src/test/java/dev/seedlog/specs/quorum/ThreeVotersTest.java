@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.raft.QuorumStateFile;
+import dev.seedlog.raft.SnapshotId;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
 import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.simworld.SimDisk;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +133,47 @@ class ThreeVotersTest {
         cluster.stepUntil("the new node has the last write", () -> ConfigWrites.isApplied(late, "key-4"));
         assertTrue(MetadataLogs.startOffset(late) > 0, "the node did not start with a snapshot");
         writes.awaitAppliedByAll();
+    }
+
+    /** A crash during retention restores the previous log start offset, but not the snapshot at that offset. */
+    @Test
+    void aDivergedVoterCatchesUpFromALeaderWithoutASnapshotAtItsLogStart() {
+        startWithSnapshotsEachSecond();
+        writes.write("committed");
+        writes.awaitAppliedByAll();
+        SimulatedNode diverged = cluster.activeController();
+        List<SimulatedNode> others = cluster.nodes().stream().filter(node -> node != diverged).toList();
+        others.forEach(diverged::isolateFrom);
+        for (int i = 0; i < 30; i++) {
+            new ConfigWrites(cluster).send(diverged, "uncommitted-" + i);
+        }
+        cluster.runFor(Duration.ofSeconds(10));
+        writes.write("before-crash");
+        cluster.runFor(Duration.ofSeconds(2));
+        writes.send(cluster.activeController(), "triggers-retention");
+        killWhenOldestSnapshotIsDeleted(others);
+
+        others.forEach(voter -> voter.config("metadata.log.max.snapshot.interval.ms", "3600000").start());
+        writes.write("after-crash");
+        cluster.heal();
+        writes.awaitAppliedByAll();
+    }
+
+    private void killWhenOldestSnapshotIsDeleted(List<SimulatedNode> voters) {
+        Map<SimulatedNode, String> running = new LinkedHashMap<>();
+        voters.forEach(voter -> running.put(voter, oldestSnapshot(voter)));
+        Predicate<SimulatedNode> hasDeleted = voter -> !oldestSnapshot(voter).equals(running.get(voter));
+        while (!running.isEmpty()) {
+            cluster.stepUntil("a voter deletes a snapshot", () -> running.keySet().stream().anyMatch(hasDeleted));
+            running.keySet().stream().filter(hasDeleted).toList().forEach(voter -> running.remove(voter.stickDisk()));
+        }
+        cluster.runFor(Duration.ofMillis(10));
+        voters.forEach(voter -> voter.kill().unstickDisk());
+    }
+
+    private static String oldestSnapshot(SimulatedNode node) {
+        return node.disk().names(MetadataLogs.DIRECTORY, false).stream()
+                .filter(name -> name.endsWith(SnapshotId.SUFFIX)).sorted().findFirst().orElseThrow();
     }
 
     @Test
