@@ -30,7 +30,10 @@ public interface DirectoryReports {
     /** Reports a replica whose directory differs from the metadata. */
     void assign(TopicPartitionId partition, Uuid directory);
 
-    /** Reports the log end of a replica until {@link #stopLogEnd}. {@code directory} is the one in the metadata. */
+    /**
+     * Reports the log end of a replica until {@link #stopLogEnd}. An Apache Kafka controller treats each report as an
+     * assignment to {@code directory}, so it must match any pending {@link #assign}.
+     */
     default void repeatLogEnd(TopicPartitionId partition, Uuid directory, ReplicaLogEnd logEnd) {
     }
 

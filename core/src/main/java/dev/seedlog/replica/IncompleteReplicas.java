@@ -111,13 +111,13 @@ final class IncompleteReplicas {
             return false;
         }
         log.damage().removeMissingEnd();
+        boolean isIncomplete = partition.isIncomplete(brokerId);
         if (partition.needsUncleanRecovery() && log.isOnline()) {
-            reports.repeatLogEnd(replica.id(), replica.assignedDirectory(),
+            reports.repeatLogEnd(replica.id(), isIncomplete ? replica.assignedDirectory() : directoryToReport(replica),
                     LogEndReports.endOf(log, partition.leaderEpoch()));
         } else {
             reports.stopLogEnd(replica.id());
         }
-        boolean isIncomplete = partition.isIncomplete(brokerId);
         if (isIncomplete && partition.elr().containsInt(brokerId)) {
             // Kafka's controller leaves it in the ELR, so only this directory keeps it from leading too early.
             return partition.isLedByOtherThan(brokerId);
@@ -129,13 +129,17 @@ final class IncompleteReplicas {
     }
 
     private void reportDirectory(Replica replica) {
+        Uuid directory = directoryToReport(replica);
+        if (!directory.equals(replica.assignedDirectory())) {
+            reports.assign(replica.id(), directory);
+        }
+    }
+
+    private Uuid directoryToReport(Replica replica) {
         PartitionLog log = replica.requireLog();
         boolean mayHaveOutdatedFiles = isUnassigned(replica) && (log.damage().isOutdated() || !log.isAppendable());
         // An offline directory is reported too. Otherwise the controller could elect a replica without a usable log.
-        Uuid directory = moves.directoryOf(replica);
-        if (!directory.equals(replica.assignedDirectory()) && (!mayHaveOutdatedFiles || !log.isOnline())) {
-            reports.assign(replica.id(), directory);
-        }
+        return mayHaveOutdatedFiles && log.isOnline() ? replica.assignedDirectory() : moves.directoryOf(replica);
     }
 
     private boolean mustReport(PartitionImage partition) {

@@ -28,7 +28,7 @@ final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignRep
     private final Map<TopicPartitionId, Report> repeated = new LinkedHashMap<>();
     private final Timer timer;
 
-    /** A log end, and the replica's directory in the metadata. */
+    /** A log end, and the directory that the metadata should have for the replica. */
     record Report(Uuid directory, ReplicaLogEnd logEnd) {
     }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.base.BufferSlice;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.client.admin.PlacementCalls;
 import dev.seedlog.log.Batches;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.sim.driver.ClusterDriver;
@@ -175,6 +177,23 @@ class MixedClusterTest {
 
         cluster.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
         assertBothHaveAllRecords();
+    }
+
+    @Test
+    void logEndReportsDoNotRevertTheDirectoryOfANewReplica() {
+        startWithKafkaOn(CONTROLLER, 1);
+        cluster.node(2).stop();
+        cluster.node(1).stop();
+        loseLastSegments(1);
+        cluster.node(1).start();
+        cluster.awaitUntil("the logs must be compared", () -> partition().needsUncleanRecovery());
+        int epochBefore = partition().partitionEpoch();
+
+        cluster.call(PlacementCalls.reassign(new TopicPartition("orders", 0), List.of(1, 2, 3)));
+        cluster.runFor(Duration.ofSeconds(3));
+        assertEquals(epochBefore + 2, partition().partitionEpoch(), "one reassignment and one directory assignment");
+
+        cluster.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
     }
 
     /** The record with the highest timestamp is of the first leader epoch, and both logs end in a later one. */
