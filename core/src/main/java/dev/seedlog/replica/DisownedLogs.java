@@ -5,27 +5,34 @@ import dev.seedlog.env.DiskException;
 import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.log.directory.LogStore;
 import dev.seedlog.log.directory.StrayReason;
+import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.log.file.PartitionMetadata;
 import dev.seedlog.metadata.PartitionImage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps an empty log from replacing one that was set aside by mistake. A start on an earlier copy of the metadata sets
  * aside the logs that were assigned since. When the right metadata returns, their partitions wait for an operator.
+ *
+ * <p>A log is also quarantined if its replica was reassigned while the broker was down. If the broker later gets a new
+ * log of that partition, the quarantined log is renamed to {@link StrayReason#SUPERSEDED}. Otherwise a loss of the new
+ * log would keep the partition offline, and the operator would be told to restore stale records.
  */
 final class DisownedLogs {
     private static final Logger LOG = LoggerFactory.getLogger(DisownedLogs.class);
 
     private final int brokerId;
     private final LogDirectories directories;
-    /** The names of the set-aside logs. Each directory is listed once. */
-    private final Map<LogStore, List<String>> names = new LinkedHashMap<>();
+    /** The names of the set-aside logs. Each directory is listed when it is first needed. */
+    private final Map<LogStore, NavigableSet<String>> names = new LinkedHashMap<>();
 
     DisownedLogs(int brokerId, LogDirectories directories) {
         this.brokerId = brokerId;
@@ -40,8 +47,9 @@ final class DisownedLogs {
             return true;
         }
         for (LogStore directory : directories.all()) {
-            String path = directory.health().isOnline() ? find(replica, directory) : null;
-            if (path != null) {
+            List<String> found = find(replica, directory);
+            if (!found.isEmpty()) {
+                String path = directory.path() + "/" + found.get(0);
                 directory.probes().report(LOG, new ReplicaEvent.AwaitsSetAsideLog(replica.name(), path,
                         directory.path() + "/" + replica.name()));
                 return false;
@@ -50,21 +58,58 @@ final class DisownedLogs {
         return true;
     }
 
-    private @Nullable String find(Replica replica, LogStore directory) {
+    /** Renames the quarantined logs of a replica that has a log. If a crash undoes this, the next start repeats it. */
+    void supersede(Replica replica) {
+        for (LogStore directory : directories.all()) {
+            try {
+                find(replica, directory).forEach(name -> supersede(replica, directory, name));
+            } catch (LogDirectoryOffline e) {
+                LOG.warn("Partition {}: failed to rename its quarantined logs: {}", replica, e.getMessage());
+            }
+        }
+    }
+
+    private void supersede(Replica replica, LogStore directory, String name) {
+        String suffix = name.substring(StrayReason.NO_REPLICA.namePrefix(replica.name()).length());
+        String source = directory.path() + "/" + name;
+        String target = directory.path() + "/" + StrayReason.SUPERSEDED.namePrefix(replica.name()) + suffix;
         try {
-            return names.computeIfAbsent(directory, DisownedLogs::list).stream()
-                    .filter(name -> StrayReason.NO_REPLICA.isIn(name, replica.name()))
-                    .map(name -> directory.path() + "/" + name)
-                    .filter(path -> PartitionMetadata.read(directory.disk(), directory.probes(), path)
-                            .equals(replica.topicId()))
-                    .findFirst().orElse(null);
+            directory.disk().rename(source, target);
+        } catch (DiskException e) {
+            throw directory.health().fail("renaming " + source, e);
+        }
+        namesIn(directory).remove(name);
+        LOG.info("Partition {}: renamed {} to {}, because {}", replica, source, target, StrayReason.SUPERSEDED);
+    }
+
+    /** Discards the cached directory listings, which are missing a log that was just quarantined. */
+    void onLogQuarantined() {
+        names.clear();
+    }
+
+    /** Returns the names of a replica's {@link StrayReason#NO_REPLICA} logs in a directory. */
+    private List<String> find(Replica replica, LogStore directory) {
+        try {
+            if (!directory.health().isOnline() || namesIn(directory).isEmpty()) {
+                return List.of();
+            }
+            String prefix = StrayReason.NO_REPLICA.namePrefix(replica.name());
+            return namesIn(directory).subSet(prefix, prefix + Character.MAX_VALUE).stream()
+                    .filter(name -> replica.topicId().equals(
+                            PartitionMetadata.read(directory.disk(), directory.probes(),
+                                    directory.path() + "/" + name)))
+                    .toList();
         } catch (DiskException e) {
             throw directory.health().fail("searching for a set-aside log of " + replica, e);
         }
     }
 
-    private static List<String> list(LogStore directory) {
+    private NavigableSet<String> namesIn(LogStore directory) {
+        return names.computeIfAbsent(directory, DisownedLogs::list);
+    }
+
+    private static NavigableSet<String> list(LogStore directory) {
         return directory.disk().list(directory.path()).stream().map(DirectoryEntry::name)
-                .filter(name -> name.endsWith(LogFileNames.STRAY)).toList();
+                .filter(name -> name.endsWith(LogFileNames.STRAY)).collect(Collectors.toCollection(TreeSet::new));
     }
 }

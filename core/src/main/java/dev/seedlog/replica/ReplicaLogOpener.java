@@ -104,6 +104,7 @@ final class ReplicaLogOpener {
             if (isMoving) {
                 moves.resume(replica, requireNonNull(copy));
             }
+            disowned.supersede(replica);
         } catch (LogDirectoryOffline e) {
             // With a log, only its move to another directory has failed.
             if (replica.log() == null) {
@@ -183,6 +184,7 @@ final class ReplicaLogOpener {
                 boolean moved = replicas.find(stray.topicId(), stray.partition().partition()) != null;
                 directories.of(stray).setAside(stray,
                         StrayReason.of(stray.topicId(), moved ? StrayReason.MOVED : StrayReason.NO_REPLICA));
+                disowned.onLogQuarantined();
             } catch (LogDirectoryOffline e) {
                 LOG.warn("Stray log {} could not be renamed: {}", stray.directory(), e.getMessage());
             }

@@ -10,6 +10,8 @@ public enum StrayReason {
 
     /** The cluster metadata assigns no such replica to this broker: the topic is unknown or was reassigned. */
     NO_REPLICA("the metadata assigns no replica of it to this broker"),
+    /** A {@link #NO_REPLICA} log that is stale, because the broker has since had a newer log of the partition. */
+    SUPERSEDED("this broker has a newer log of the partition"),
     /** The replica was moved to another log directory, and the process died before it deleted this log. */
     MOVED("the replica was moved to another log directory"),
     /** The log is a possibly incomplete future log whose source log has been lost. */
@@ -35,10 +37,10 @@ public enum StrayReason {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether a quarantined directory's name matches the given partition and this reason. */
-    public boolean isIn(String directoryName, TopicPartition partition) {
+    /** The common prefix of the names of a partition's directories that were quarantined for this reason. */
+    public String namePrefix(TopicPartition partition) {
         String sample = LogFileNames.strayDirectory(partition, inName(), Uuid.ZERO);
-        return directoryName.regionMatches(0, sample, 0, sample.lastIndexOf(inName()) + inName().length());
+        return sample.substring(0, sample.lastIndexOf(inName()) + inName().length());
     }
 
     @Override

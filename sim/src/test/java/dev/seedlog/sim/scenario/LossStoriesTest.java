@@ -67,4 +67,25 @@ class LossStoriesTest {
             t.consumer().expectReadsExactly(10);
         }
     }
+
+    @Test
+    void aQuarantinedLogFromAnEarlierAssignmentDoesNotBlockRecovery() {
+        try (var t = Scenario.on(twoBrokers(1)).topic("orders", minIsr(1))) {
+            t.producer().send(10).expectAcked(10);
+            var intact = t.leaderOf("orders-0");
+            var reassigned = t.followersOf("orders-0").get(0).stop();
+            t.operator().move("orders-0", intact);
+            // The broker quarantines its log at startup, and then replicates the partition again.
+            reassigned.start().awaitServing();
+            t.operator().move("orders-0", intact, reassigned);
+            t.expectIsr("orders-0", intact, reassigned).producer().send(5).expectAcked(5);
+
+            intact.stop();
+            reassigned.stop().disk().loseDirectory("/data/orders-0");
+            reassigned.start();
+            intact.start();
+            t.expectLeader("orders-0", intact);
+            t.consumer().expectReadsExactly(15);
+        }
+    }
 }

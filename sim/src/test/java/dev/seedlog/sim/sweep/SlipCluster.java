@@ -170,9 +170,11 @@ final class SlipCluster {
         }
     }
 
-    /** Renames the set-aside logs as the nodes have asked. */
+    /** Renames the set-aside logs as the nodes have asked, except logs that a node has since replicated again. */
     void moveLogsBack() {
         stop(cluster.nodes());
+        namedMoves.removeIf(move -> cluster.nodes().stream()
+                .anyMatch(node -> node.disk().isDirectory(move.path().replace("+no-replica-", "+superseded-"))));
         namedMoves.forEach(move -> {
             SimDisk disk = cluster.nodes().stream().map(SimulatedNode::disk)
                     .filter(each -> each.isDirectory(move.path())).findFirst().orElseThrow();
