@@ -77,6 +77,8 @@ public final class ReplicaRepairs implements DamageListener {
         private boolean resigning;
         /** The checks until an ISR member asks again, because Kafka's controller has rejected its resignation. */
         private int checksUntilResignation;
+        /** The last leader epoch in which the operator was warned that this leader cannot resign. */
+        private int warnedLeaderEpoch = -1;
     }
 
     /**
@@ -235,6 +237,7 @@ public final class ReplicaRepairs implements DamageListener {
                         }
                         repair.checksUntilResignation = CHECKS_PER_RETRY;
                         replica.setResignationRejected(true);
+                        warnIfLeader(replica, repair);
                         if (mayTruncate() && !replica.metadata().isr().containsInt(brokerId)) {
                             truncateUnconfirmed(replica);
                         }
@@ -245,6 +248,14 @@ public final class ReplicaRepairs implements DamageListener {
                                 && following.epochOf(replica.requireLog()) == partition.leaderEpoch();
                     }
                 }));
+    }
+
+    private void warnIfLeader(Replica replica, Repair repair) {
+        PartitionImage partition = replica.metadata();
+        if (partition.leader() == brokerId && repair.warnedLeaderEpoch != partition.leaderEpoch()) {
+            repair.warnedLeaderEpoch = partition.leaderEpoch();
+            env.probes().report(LOG, new RepairEvent.FailedToResign(replica.name(), brokerId));
+        }
     }
 
     /** The marker comes first. Otherwise a kill could leave a short log that passes for a whole one. */

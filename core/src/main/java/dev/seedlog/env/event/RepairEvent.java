@@ -112,6 +112,15 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
+    /** A leader with a corrupt log keeps leading, because an Apache Kafka controller rejected its resignation. */
+    record FailedToResign(TopicPartition partition, int brokerId) implements RepairEvent {
+        @Override
+        public void log(Logger to) {
+            to.warn("Partition {}: leader {} has a corrupt log but failed to resign, because Apache Kafka controllers"
+                    + " do not support that request. Restart this broker to start the repair", partition, brokerId);
+        }
+    }
+
     /** A replica truncates its log in front of the damage. */
     record BeganRefetch(TopicPartition partition, long fromOffset, String range) implements RepairEvent {
         @Override
