@@ -57,7 +57,7 @@ public final class Nemesis {
     private final QuorumFaults quorum;
     private final WindowFaults windows;
     private final WindowDetector detector;
-    /** Null within the fault budget, where no partition may need an operator, and without nodes that imitate Kafka. */
+    /** Null unless some nodes imitate Kafka. */
     private final @Nullable WaitingPartitions waiting;
     private boolean isHealed;
 
@@ -92,8 +92,8 @@ public final class Nemesis {
         this.quorum = new QuorumFaults(site, events, steps);
         this.windows = new WindowFaults(cluster, events, steps, totals, world::report);
         this.detector = new WindowDetector(targets, windows);
-        this.waiting = plan.topology().isMixed() && plan.settings().beyondBudget()
-                ? new WaitingPartitions(world, cluster, this::restart) : null;
+        this.waiting = plan.topology().isMixed()
+                ? new WaitingPartitions(world, cluster, plan.settings().beyondBudget(), this::restart) : null;
         machines.beforeLoss(() -> nodes.forEach(node -> node.damage().restore()));
         site.episodes().listen((kind, moment) -> recorder.fault(kind.id(), moment.prefix()));
         cluster.metadata().observe(events);

@@ -1,17 +1,35 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.Nanos;
+import dev.seedlog.base.TopicPartition;
+import dev.seedlog.base.Uuid;
+import dev.seedlog.env.event.RepairEvent;
+import dev.seedlog.env.event.ReplicaEvent;
+import dev.seedlog.metadata.PartitionImage;
+import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.BrokerSideRecovery;
+import dev.seedlog.sim.cluster.DamagedFiles;
 import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimWorld;
 import dev.seedlog.wire.frame.Dialect;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Does what the guide asks of an operator if a partition waits under Kafka's controller ({@link BrokerSideRecovery}):
- * it restarts the active controller as a Seedlog node. It only acts on the broker's warning, so a partition that has no
- * leader for another reason still fails the run.
+ * Simulates the operator of a mixed cluster. Under an Apache Kafka controller, two situations need the manual steps in
+ * {@code specs/guides/move.md}. The operator acts only on a broker's warning, so a partition that is stuck for another
+ * reason still fails the run.
+ *
+ * <ul>
+ * <li>A leader with a corrupt log cannot resign. The operator restarts that broker.
+ * <li>The last eligible replica is incomplete, and another replica has a better log ({@link BrokerSideRecovery}). The
+ *     operator restarts the active controller as a Seedlog node. Within the fault budget no broker loses records, so
+ *     this is accepted only if the broker crashed before it created the log. The broker cannot distinguish that case
+ *     from a deleted log.
+ * </ul>
  */
 final class WaitingPartitions {
 
@@ -21,22 +39,80 @@ final class WaitingPartitions {
     private final SimWorld world;
     private final ServerCluster cluster;
     private final Consumer<ServerNode> restart;
+    private final boolean isBeyondBudget;
+    /** Replicas that have been a leader or a follower, and so have had a log. */
+    private final Set<ReplicaId> startedReplicas = new LinkedHashSet<>();
+    /** Replicas that were reported as incomplete without ever having been a leader or a follower. */
+    private final Set<ReplicaId> neverStartedReplicas = new LinkedHashSet<>();
+    /** The warnings of corrupt leaders that the operator has not handled yet. */
+    private final Set<RepairEvent.FailedToResign> failedResignations = new LinkedHashSet<>();
 
-    WaitingPartitions(SimWorld world, ServerCluster cluster, Consumer<ServerNode> restart) {
+    /** Identifies a replica, even if its topic is deleted and created again. */
+    private record ReplicaId(Uuid topicId, int partition, int brokerId) {
+    }
+
+    WaitingPartitions(SimWorld world, ServerCluster cluster, boolean isBeyondBudget, Consumer<ServerNode> restart) {
         this.world = world;
         this.cluster = cluster;
+        this.isBeyondBudget = isBeyondBudget;
         this.restart = restart;
+        world.observe((node, event) -> {
+            if (event instanceof RepairEvent.FailedToResign failed) {
+                failedResignations.add(failed);
+            } else if (event instanceof ReplicaEvent.BecameLeader leader) {
+                startedReplicas.add(replicaId(leader.partition(), leader.brokerId()));
+            } else if (event instanceof ReplicaEvent.BecameFollower follower) {
+                startedReplicas.add(replicaId(follower.partition(), follower.brokerId()));
+            } else if (event instanceof ReplicaEvent.ReportedIncomplete report) {
+                ReplicaId replica = replicaId(report.partition(), report.brokerId());
+                if (startedReplicas.contains(replica)) {
+                    neverStartedReplicas.remove(replica);
+                } else {
+                    neverStartedReplicas.add(replica);
+                }
+            }
+        });
+    }
+
+    private ReplicaId replicaId(TopicPartition partition, int brokerId) {
+        Uuid topicId = cluster.metadata().newest().topics().idByName().getOrDefault(partition.topic(), Uuid.ZERO);
+        return new ReplicaId(topicId, partition.partition(), brokerId);
     }
 
     /** Looks for new warnings until the run ends. */
     void watch() {
         long warnings = world.probes().count(WARNING_PROBE);
         world.in(INTERVAL_NANOS, () -> {
-            if (world.probes().count(WARNING_PROBE) > warnings) {
+            if (world.probes().count(WARNING_PROBE) > warnings
+                    && (isBeyondBudget || neverStartedReplicas.stream().anyMatch(this::isBlockingElection))) {
                 replaceActiveController();
             }
+            restartCorruptLeaders();
             watch();
         });
+    }
+
+    private boolean isBlockingElection(ReplicaId replica) {
+        PartitionImage partition =
+                cluster.metadata().newest().topics().partition(replica.topicId(), replica.partition());
+        return partition != null && partition.needsUncleanRecovery() && partition.isIncomplete(replica.brokerId());
+    }
+
+    private void restartCorruptLeaders() {
+        List<ServerNode> brokers = failedResignations.stream().filter(this::isStillLeader)
+                .flatMap(failed -> cluster.broker(failed.brokerId())
+                        .filter(broker -> DamagedFiles.isDamaged(broker, failed.partition())).stream())
+                .distinct().toList();
+        failedResignations.clear();
+        if (cluster.nodes().stream().noneMatch(server -> server.isActiveController() && !server.imitatesKafka())) {
+            brokers.forEach(restart);
+        }
+    }
+
+    private boolean isStillLeader(RepairEvent.FailedToResign failed) {
+        TopicImage topic = cluster.metadata().newest().topics().topic(failed.partition().topic());
+        PartitionImage partition = topic == null ? null : topic.partition(failed.partition().partition());
+        return partition != null && partition.leader() == failed.brokerId();
     }
 
     private void replaceActiveController() {

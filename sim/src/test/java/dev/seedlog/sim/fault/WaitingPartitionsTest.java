@@ -1,0 +1,75 @@
+package dev.seedlog.sim.fault;
+
+import static dev.seedlog.sim.driver.ClusterDriver.simulated;
+import static dev.seedlog.sim.scenario.TopicOption.minIsr;
+import static dev.seedlog.sim.scenario.TopicOption.partitions;
+import static dev.seedlog.sim.scenario.TopicOption.replicas;
+import static dev.seedlog.sim.scenario.TopicOption.setting;
+
+import dev.seedlog.sim.driver.SimulatedCluster;
+import dev.seedlog.sim.driver.SimulatedNode;
+import dev.seedlog.sim.scenario.Scenario;
+import dev.seedlog.wire.frame.Dialect;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks when the simulated operator intervenes within the fault budget. The controller imitates Kafka. */
+class WaitingPartitionsTest {
+    private static final int CONTROLLER = 3;
+    private static final String LOG = "/data/orders-0";
+
+    @AutoClose
+    private Scenario t;
+
+    @BeforeEach
+    void start() {
+        SimulatedCluster cluster = simulated(1).roles("broker", "broker", "controller")
+                .config("seedlog.scrub.pause.ms", "1000").config("log.flush.interval.messages", "1")
+                .config("log.flush.offset.checkpoint.interval.ms", "1000").config("log.initial.task.delay.ms", "100")
+                .build();
+        cluster.node(CONTROLLER).speak(Dialect.KAFKA_3_9);
+        t = Scenario.on(cluster.start());
+        new WaitingPartitions(cluster.world(), cluster.servers(), false,
+                server -> cluster.node(server.id()).kill().start()).watch();
+    }
+
+    @Test
+    void restartsACorruptLeaderThatCannotResign() {
+        t.topic("orders", partitions(1), replicas(2), minIsr(1), setting("segment.ms", "1"));
+        for (int segment = 0; segment < 3; segment++) {
+            t.producer().acksAll().send(1).expectAcked(1);
+            t.runFor(2_000);
+        }
+        SimulatedNode leader = t.leaderOf("orders-0");
+        leader.disk().media().rot(LOG + "/00000000000000000000.log", 64, 1);
+
+        t.expectIsr("orders-0", t.expectLeaderOtherThan("orders-0", leader), leader);
+        t.consumer().expectReadsExactly(3);
+    }
+
+    @Test
+    void replacesTheControllerIfTheLastLeaderNeverCreatedItsLog() {
+        t.node(2).isolateFrom(t.node(CONTROLLER));
+        t.topic("orders", partitions(1), replicas(2), minIsr(1));
+        t.producerPinnedTo(t.expectLeader("orders-0", t.node(1))).acksLeader().send(1).expectAcked(1);
+        t.node(1).stop();
+        t.node(2).kill().heal().start();
+        t.node(1).start();
+
+        t.cluster().awaitUntil("the controller runs Seedlog", () -> !t.node(CONTROLLER).server().imitatesKafka());
+        t.expectIsr("orders-0", t.node(1), t.node(2));
+    }
+
+    @Test
+    void doesNotHideTheLossOfAnExistingLog() {
+        t.topic("orders", partitions(1), replicas(2), minIsr(1)).producer().acksAll().send(1).expectAcked(1);
+        t.node(1).stop();
+        t.node(2).stop().disk().loseDirectory(LOG);
+        t.node(2).start();
+        t.node(1).start();
+
+        t.runFor(5_000).expectLeaderless("orders-0", 30_000);
+        t.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
+    }
+}
