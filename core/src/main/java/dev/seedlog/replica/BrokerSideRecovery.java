@@ -23,18 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a leader from Kafka's controller for a partition whose last eligible replica is incomplete.
+ * Gets an Apache Kafka controller to elect a leader for a partition whose last eligible replica has lost records (see
+ * {@link IncompleteReplicas}).
  *
- * <p>That controller compares no logs, and takes the replica for offline. So the replica's broker compares them. If no
- * other log is better, it names the real directory in its report of the log end. Kafka reads only the directory, and
- * Seedlog only the log end, so the report is right for both.
+ * <p>A Kafka controller does not compare logs, and treats an incomplete replica as offline. The replica's broker
+ * therefore compares the logs itself. If no other replica has a better log, the broker includes the real log directory
+ * in its log end report. A Kafka controller reads only the directory and a Seedlog controller reads only the log end,
+ * so the same report works for both.
  *
- * <p>If another log is better, an election of this one would truncate it. Kafka has no request that elects a given
- * replica, so the partition waits for an operator or a Seedlog controller.
+ * <p>If another replica has a better log, electing the local replica would truncate that log. Kafka has no request to
+ * elect a specific replica, so the partition waits for an operator or a Seedlog controller.
  */
 public final class BrokerSideRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSideRecovery.class);
-    /** A Seedlog controller elects within this time. */
+    /** The time between rounds, which is long enough for a Seedlog controller to elect a leader first. */
     private static final long INTERVAL_NANOS = Nanos.ofSeconds(2);
 
     private final ShardEnv env;
@@ -45,7 +47,7 @@ public final class BrokerSideRecovery {
     private final PeerLogs peers;
     private final Timer timer;
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
-    /** The log ends that other brokers have revealed since the last round. */
+    /** The log ends that other brokers have returned since the last round. */
     private final Map<Leaderless, Map<Integer, ReplicaLogEnd>> revealed = new LinkedHashMap<>();
     private final Set<Integer> askedBrokers = new TreeSet<>();
 
@@ -61,7 +63,7 @@ public final class BrokerSideRecovery {
         this.timer = env.timers().create("broker-side recovery", this::runRound);
     }
 
-    /** Looks for waiting partitions soon, if a controller may be Kafka. */
+    /** Schedules a check for leaderless partitions, if any registered controller may be running Apache Kafka. */
     public void schedule() {
         if (!timer.armed() && metadata.image().cluster().controllers().values().stream()
                 .anyMatch(controller -> !controller.supported(SupportedFeatures.SEEDLOG).contains((short) 1))) {
@@ -69,7 +71,7 @@ public final class BrokerSideRecovery {
         }
     }
 
-    /** Stops for good. */
+    /** Stops permanently. */
     public void stop() {
         timer.stop();
     }
@@ -93,7 +95,8 @@ public final class BrokerSideRecovery {
                 compare(replica, others, revealed.getOrDefault(key, Collections.emptyMap()));
                 others.forEach(id -> questions.computeIfAbsent(id, any -> new ArrayList<>()).add(key));
             } else if (replica.assignedDirectory().equals(replicas.moves().directoryOf(replica))) {
-                // Kafka elects by the directory that a replica had before a report, so it takes a second one.
+                // Kafka bases the election on the directory that the replica had before the report, so a second report
+                // is needed.
                 reports.assign(replica.id(), replica.assignedDirectory());
             }
         }
@@ -131,7 +134,10 @@ public final class BrokerSideRecovery {
         }
     }
 
-    /** On a tie, a whole log with records is better, because this one may have a gap. */
+    /**
+     * Compares another log with the local log. An intact, non-empty log wins a tie, because the local log may have a
+     * gap.
+     */
     private static boolean isBetter(ReplicaLogEnd other, boolean isIncomplete, ReplicaLogEnd own) {
         return other.isAfter(own) || own.contradictsCommitted(other)
                 || !own.isAfter(other) && !isIncomplete && other.lastEpoch() >= 0;

@@ -2,22 +2,22 @@ package dev.seedlog.replica;
 
 import dev.seedlog.log.PartitionLog;
 
-/** Receives the events of damaged logs. They may come in any phase of a turn. */
+/** Receives notifications about corrupt logs. They may arrive in any phase of an event loop iteration. */
 public interface DamageListener {
 
     /** Ignores all events. */
     DamageListener NONE = new DamageListener() {
     };
 
-    /** A reader has failed on bytes that are not known to be damaged. */
+    /** Called when a read fails on bytes that are not yet known to be corrupt. */
     default void onDamageSuspected(PartitionLog log) {
     }
 
-    /** A damaged range was found or loaded, has changed, or is gone. */
+    /** Called when a corrupt range is found, loaded, changed or removed. */
     default void onDamageChanged(Replica replica) {
     }
 
-    /** Acts on the events. The appends of the turn are written, and its fetches are not sent yet. */
+    /** Processes the notifications, after this iteration's appends are written and before its fetches are sent. */
     default void endTurn() {
     }
 }

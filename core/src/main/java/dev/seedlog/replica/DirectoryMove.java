@@ -14,26 +14,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The move of one replica to another log directory (KIP-113). Clients and followers do not notice it.
+ * Moves one replica to another log directory on the same broker (KIP-113), transparently to clients and followers. The
+ * log is copied to the target directory, and the copy then replaces the log. {@link MoveState} lists the steps.
  *
- * <p>The metadata names the new directory before the copy replaces the log (KIP-858). So a broker that restarts with
- * two logs of the partition knows which one is newer, and the controller knows which directory must not fail.
+ * <p>The new directory is recorded in the cluster metadata before the copy replaces the log (KIP-858). As a result, a
+ * broker that restarts with two logs for the partition knows which log is newer, and the controller knows which
+ * directory the replica depends on.
  */
 final class DirectoryMove {
 
-    /** Whether the move tries to replace the log now. The log is not flushed meanwhile, so this must not last. */
+    /**
+     * The state of the attempt to replace the log. The log is not flushed during an attempt, so attempts must be short.
+     */
     private enum Attempt {
         NONE,
         RUNNING,
         PAUSED
     }
 
-    /** No fixed time: the next turn begins when the disk or the controller has responded. */
+    /** Means that no timer is needed, because a disk or controller response will wake the event loop. */
     static final long NEXT_EVENT = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMove.class);
     private static final int SLICE_BYTES = 1024 * 1024;
-    /** The maximum wait of acknowledgements for a flush in the target directory. */
+    /** The longest time that acknowledgements may be delayed by a flush in the target directory. */
     private static final long REPLACING_NANOS = Nanos.ofSeconds(1);
     private static final long PAUSE_NANOS = Nanos.ofSeconds(10);
 
@@ -73,7 +77,7 @@ final class DirectoryMove {
         return isPaused;
     }
 
-    /** Does nothing until then, because the log is damaged or the target has no room. */
+    /** Pauses the move until the given time, because the log is corrupt or the target is low on disk space. */
     void pause(long untilNanos) {
         copy.release();
         attempt = Attempt.NONE;
@@ -81,7 +85,7 @@ final class DirectoryMove {
         pausedUntilNanos = untilNanos;
     }
 
-    /** The time for which the move does nothing. */
+    /** The remaining pause time; 0 if the move is not paused. */
     long pauseNanos(long nowNanos) {
         isPaused = isPaused && pausedUntilNanos - nowNanos > 0;
         return isPaused ? pausedUntilNanos - nowNanos : 0;
@@ -104,12 +108,12 @@ final class DirectoryMove {
         return state == MoveState.DELETING;
     }
 
-    /** Whether the copy lacks records that are not from the last turn. */
+    /** Whether the copy is still catching up with the log for the first time. */
     boolean isBehind() {
         return state == MoveState.COPYING && copy.lag() > 0;
     }
 
-    /** Whether the target directory has room for the batches that the copy lacks. */
+    /** Whether the target directory has enough free space for the batches that remain to be copied. */
     boolean hasRoom() {
         return isReplaced() || isDone() || copy.lag() == 0
                 || target.space().hasSpare(Math.max(0, replica.requireLog().sizeBytes() - copy().sizeBytes()));
@@ -120,7 +124,7 @@ final class DirectoryMove {
         return copy.copy();
     }
 
-    /** The directory that the metadata should name. */
+    /** The directory that should be recorded in the metadata. */
     Uuid directory() {
         boolean isAssigned = state == MoveState.ASSIGNING && !awaitsDisk || state == MoveState.REPLACING
                 || state == MoveState.DELETING;
@@ -132,7 +136,7 @@ final class DirectoryMove {
     }
 
     /**
-     * Does a limited part of the work. To be called at the end of a turn, after its writes.
+     * Does a bounded amount of work. Call at the end of an event loop iteration, after the appends are written.
      *
      * @return the time in nanoseconds until the next call, or {@link #NEXT_EVENT}
      */
@@ -186,7 +190,7 @@ final class DirectoryMove {
 
     private long replace(long nowNanos) {
         if (!isAssignedTo(target)) {
-            // The controller has applied an earlier request of this broker after the newer one, which is sent again.
+            // The controller applied two requests from this broker out of order. The newer request will be sent again.
             copy.release();
             attempt = Attempt.NONE;
             enter(MoveState.ASSIGNING);
@@ -244,7 +248,7 @@ final class DirectoryMove {
     /**
      * Copies some batches.
      *
-     * @param last whether only the records of a few turns are missing; then the throttle does not apply
+     * @param last whether only the most recent appends remain to be copied, in which case the throttle does not apply
      */
     private long copySlice(boolean last) {
         for (int copied = 0; copied < SLICE_BYTES;) {
@@ -262,7 +266,9 @@ final class DirectoryMove {
         return 0;
     }
 
-    /** Starts a disk operation in the target directory. {@code then} runs if the move is in the same state after it. */
+    /**
+     * Starts a disk operation in the target directory, and runs {@code then} afterwards unless the state has changed.
+     */
     private void awaitDisk(Consumer<DiskDone> operation, Runnable then) {
         MoveState before = state;
         awaitsDisk = true;
@@ -276,7 +282,7 @@ final class DirectoryMove {
         });
     }
 
-    /** Ends the move, and deletes the copy or the former files. */
+    /** Cancels the move. Deletes the copy, or the old files if the copy has already replaced the log. */
     void cancel() {
         if (isReplaced()) {
             deleteFormerFiles();
@@ -291,8 +297,8 @@ final class DirectoryMove {
     }
 
     /**
-     * Ends the move and keeps the files: a directory is offline, or the broker stops. The next start continues the
-     * move.
+     * Stops the move but keeps its files, because a directory is offline or the broker is shutting down. The move
+     * resumes after a restart.
      */
     void abandon() {
         copy.release();

@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The moves of a shard's replicas to other log directories (AlterReplicaLogDirs, KIP-113). */
+/**
+ * Starts, throttles and cancels the moves of a shard's replicas between log directories (AlterReplicaLogDirs, KIP-113).
+ */
 public final class DirectoryMoves {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMoves.class);
@@ -40,7 +42,7 @@ public final class DirectoryMoves {
     private final Clock clock;
     private final Timer timer;
     private final Map<TopicPartition, DirectoryMove> moves = new TreeMap<>();
-    /** The directories for replicas that this broker does not have yet. */
+    /** The requested log directories for replicas that this broker does not host yet. */
     private final Map<TopicPartition, LogStore> preferred = new TreeMap<>();
     private int copiedAtOnce = 1;
     private boolean supported;
@@ -59,11 +61,11 @@ public final class DirectoryMoves {
         // alter.log.dirs.replication.quota.window.size.seconds.
         this.budget = new ByteBudget(clock, seconds, (double) windows * seconds);
         this.clock = clock;
-        // The timer only starts a turn. The moves continue at its end.
+        // The timer only wakes the event loop. The moves advance in endTurn().
         this.timer = timers.create("log directory move", () -> {});
     }
 
-    /** Applies the limits of the node's configuration, divided by its shards. */
+    /** Applies the node-wide limits, divided evenly among the shards. */
     public void configure(Config config, int shards) {
         int threads = config.isSet(BrokerConfigKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS)
                 ? config.getInt(BrokerConfigKeys.NUM_REPLICA_ALTER_LOG_DIRS_THREADS) : directories.all().size();
@@ -73,7 +75,7 @@ public final class DirectoryMoves {
         budget.limit(bytesPerSecond == Long.MAX_VALUE ? ByteBudget.UNLIMITED : (double) bytesPerSecond / shards);
     }
 
-    /** Sets whether the metadata can have the directories of replicas. Without that, nothing is moved. */
+    /** Sets whether the metadata version supports directory assignments, which moves require. */
     void supported(boolean newSupported) {
         supported = newSupported;
     }
@@ -86,7 +88,7 @@ public final class DirectoryMoves {
      * Starts to move a replica, or stores the directory for a replica that does not exist yet. A move to the replica's
      * current directory cancels the current move.
      *
-     * @param replica null if this broker has none of the partition
+     * @param replica null if this broker has no replica of the partition
      * @param path one of {@code log.dirs}, as an absolute or relative path
      * @return NONE if the replica is in that directory or is being moved there
      */
@@ -125,7 +127,7 @@ public final class DirectoryMoves {
         LogStore source = directories.of(replica.requireLog());
         DirectoryMove current = moves.get(replica.requireLog().partition());
         if (current != null && current.isReplaced()) {
-            // The former files must be deleted first, because another move could need their place.
+            // The old files must be deleted first, because another move might need the same path.
             return source == target ? ErrorCode.NONE : ErrorCode.REPLICA_NOT_AVAILABLE;
         }
         if (current != null && current.target() != target) {
@@ -140,7 +142,7 @@ public final class DirectoryMoves {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
         if (target.hasDirectoryOf(replica.requireLog().partition())) {
-            // A damaged log that could not be loaded. The copy could not take its place.
+            // The path holds a corrupt log that could not be loaded, so the copy could not be renamed to it.
             LOG.warn("{} is not moved to {}, because there is a directory of this name", replica, target.path());
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
@@ -157,7 +159,7 @@ public final class DirectoryMoves {
         }
     }
 
-    /** Continues a move that an earlier process has started. */
+    /** Resumes a move that was in progress before the broker restarted. */
     void resume(Replica replica, PartitionLog copy) {
         if (copy.topicId().isZero()) {
             // The process was killed while it created the copy.
@@ -186,13 +188,15 @@ public final class DirectoryMoves {
         return move == null || move.isReplaced() ? null : move.copy();
     }
 
-    /** The directory that the metadata should name for a replica that has a log. */
+    /** The directory that should be recorded in the metadata. The replica must have a log. */
     Uuid directoryOf(Replica replica) {
         DirectoryMove move = moves.get(replica.requireLog().partition());
         return move == null ? directories.of(replica.requireLog()).requireDirectoryId() : move.directory();
     }
 
-    /** Takes the directory that was requested for a partition's new replica; {@code otherwise} if there is none. */
+    /**
+     * Removes and returns the directory requested for a new replica; {@code otherwise} if there is no usable request.
+     */
     LogStore takePreferred(TopicPartition partition, LogStore otherwise) {
         LogStore wanted = preferred.remove(partition);
         return wanted == null || !wanted.health().isOnline() || directories.isCordoned(wanted) ? otherwise : wanted;
@@ -208,7 +212,9 @@ public final class DirectoryMoves {
         }
     }
 
-    /** Abandons the moves from and to an offline directory. The metadata must name the directory that has the log. */
+    /**
+     * Abandons all moves from or to an offline directory, and reports each log's actual directory to the controller.
+     */
     void directoryOffline(LogStore directory) {
         for (DirectoryMove move : List.copyOf(moves.values())) {
             if (move.source() == directory || move.target() == directory) {
@@ -220,7 +226,7 @@ public final class DirectoryMoves {
         }
     }
 
-    /** Continues the moves after the turn's writes. */
+    /** Advances the moves, after this event loop iteration's appends are written. */
     void endTurn() {
         if (moves.isEmpty()) {
             return;
@@ -279,7 +285,7 @@ public final class DirectoryMoves {
         FetcherMetrics.report(report, "ReplicaAlterLogDirsManager", "ReplicaAlterLogDirs", maxLag, failed);
     }
 
-    /** Abandons all moves and keeps the copies. The next start continues them. */
+    /** Abandons all moves but keeps the copies, so that the moves resume after a restart. */
     void stop() {
         timer.stop();
         moves.values().forEach(DirectoryMove::abandon);

@@ -41,9 +41,9 @@ public interface DirectoryReports {
     default void stopLogEnd(TopicPartitionId partition) {
     }
 
-    /** Sends the reports of this turn. */
+    /** Sends the reports that were queued in this event loop iteration. */
     void endTurn();
 
-    /** Stops for good. */
+    /** Stops permanently. */
     void stop();
 }

@@ -39,7 +39,7 @@ final class DisownedLogs {
         this.directories = directories;
     }
 
-    /** Whether a replica without a log may get an empty one. */
+    /** Whether an empty log may be created for a replica that has no log. */
     boolean mayCreateLog(Replica replica) {
         PartitionImage partition = replica.metadata();
         if (!replica.isOlderThanProcess() || !partition.mayBeElected(brokerId)

@@ -10,22 +10,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps replicas that have fewer records than they had from leading, and so from truncating the others.
+ * Prevents a replica that has lost records from becoming the leader, which would make the other replicas truncate those
+ * records too. Such a replica, for example one restored from a backup, is called <i>incomplete</i>.
  *
- * <p>The broker reports such a replica as {@link DirectoryIds#INCOMPLETE}, and keeps the evidence on disk until the
- * metadata shows that. The replica neither leads nor follows meanwhile. When the partition has a leader, the broker
- * reports the real directory, and the replica catches up. If no replica has all records, each reports its log end, and
- * the controller elects the most recent log.
+ * <p>The broker reports the loss by assigning the replica to the reserved directory {@link DirectoryIds#INCOMPLETE}. It
+ * keeps the evidence of the loss on disk until that assignment appears in the metadata, and the replica neither leads
+ * nor follows in the meantime. Once the partition has a leader, the broker reports the real directory and the replica
+ * catches up. If no replica has all records, every replica reports its log end and the controller elects the replica
+ * with the most recent log.
  *
- * <p>A replica that a reassignment adds is {@link DirectoryIds#UNASSIGNED} until its broker reports a directory.
- * Records that it has at that time are of an earlier assignment, and are repaired like damage. The report waits until
- * they are set aside durably. If the controller elects the replica before, it keeps them.
+ * <p>A replica added by a reassignment is {@link DirectoryIds#UNASSIGNED} until its broker reports a directory. Any
+ * records that it holds at that point are left over from an earlier assignment, and are repaired in the same way as
+ * corrupt records. The directory is reported only after those records are durably quarantined. If the controller elects
+ * the replica before then, the replica keeps the records.
  *
- * <p>An empty log in the place of a missing directory must not displace the log on that disk. After a power cut, the
- * metadata still names a leader whose disk may be missing too. So the broker reports the new directory only when the
- * replica has fetched records or joined the ISR.
+ * <p>An empty log created because a log directory is missing must not supersede the log on the missing disk. It is not
+ * enough that the metadata lists a leader: after a power failure, that leader's disk may be missing too. The broker
+ * therefore reports the new directory only after the replica has fetched records or joined the ISR.
  *
- * <p>The only replica of a partition is never reported, because there is no better one.
+ * <p>A partition's only replica is never reported as incomplete, because there is no better replica to elect.
  */
 final class IncompleteReplicas {
 
@@ -44,9 +47,10 @@ final class IncompleteReplicas {
     }
 
     /**
-     * Whether an empty log may be created for a replica. If the controller counts on the log of an earlier process, it
-     * must learn of the loss first. Otherwise a crash would leave an empty log that passes for a complete one.
-    */
+     * Whether an empty log may be created for a replica. If the controller relies on the log that the replica had
+     * before the restart, the loss must be reported first. Otherwise a crash could leave an empty log that appears to
+     * be complete.
+     */
     boolean mayCreateLog(Replica replica, PartitionImage partition, boolean isDirectoryGone) {
         if (!replica.isOlderThanProcess() || !mustReport(partition)) {
             return true;
@@ -59,7 +63,7 @@ final class IncompleteReplicas {
         return true;
     }
 
-    /** A replica's log has changed. */
+    /** Sends a deferred directory report once the replica's new log contains records. */
     void onChanged(Replica replica) {
         if (replica.lossReport() == LossReport.DEFERRED && replica.requireLog().sizeBytes() > 0) {
             replica.setLossReport(LossReport.NONE);
@@ -76,7 +80,10 @@ final class IncompleteReplicas {
         }
     }
 
-    /** A replica has got its log, or another directory in the metadata. Marks a log of an earlier assignment. */
+    /**
+     * Marks the log as outdated if it is left over from an earlier assignment. Called when the log is opened, and when
+     * the replica's directory changes in the metadata.
+     */
     void onAssigned(Replica replica) {
         PartitionLog log = replica.requireLog();
         if (isUnassigned(replica) && replica.metadata().replicas().size() > 1
@@ -86,7 +93,7 @@ final class IncompleteReplicas {
         }
     }
 
-    /** A truncation is durable. It may have removed outdated records. */
+    /** Called when a truncation, which may have removed outdated records, has become durable. */
     void onAppendable(Replica replica) {
         if (isUnassigned(replica) && !replica.requireLog().damage().isEndMissing()) {
             reportDirectory(replica);
@@ -97,7 +104,10 @@ final class IncompleteReplicas {
         return replica.assignedDirectory().equals(DirectoryIds.UNASSIGNED);
     }
 
-    /** Tells the controller what it does not know of a replica with a log. Returns whether it may lead or follow. */
+    /**
+     * Sends the controller any reports that are due for a replica with a log. Returns whether the replica may lead or
+     * follow.
+     */
     boolean update(Replica replica, PartitionImage partition) {
         PartitionLog log = replica.requireLog();
         if (partition.mayBeElected(brokerId)) {
@@ -119,7 +129,8 @@ final class IncompleteReplicas {
             reports.stopLogEnd(replica.id());
         }
         if (isIncomplete && partition.elr().containsInt(brokerId)) {
-            // Kafka's controller leaves it in the ELR, so only this directory keeps it from leading too early.
+            // A Kafka controller leaves the replica in the ELR, so only the INCOMPLETE directory prevents a premature
+            // election.
             return partition.isLedByOtherThan(brokerId);
         }
         if (isIncomplete ? partition.hasLeader() : replica.lossReport() != LossReport.DEFERRED) {

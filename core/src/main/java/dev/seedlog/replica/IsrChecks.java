@@ -4,7 +4,7 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 import java.util.ArrayDeque;
 
-/** Removes lagging followers from the ISR. It checks them twice in {@code replica.lag.time.max.ms}. */
+/** Removes lagging followers from the ISR. The check runs twice per {@code replica.lag.time.max.ms}. */
 public final class IsrChecks {
 
     private static final int PARTITIONS_PER_TURN = 1_000;

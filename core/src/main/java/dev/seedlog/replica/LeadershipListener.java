@@ -1,8 +1,8 @@
 package dev.seedlog.replica;
 
-/** Callbacks for the partitions that this broker leads. Coordinators load and unload their state with them. */
+/** Receives this broker's leadership changes. Coordinators use these callbacks to load and unload their state. */
 public interface LeadershipListener {
-    /** The replica is elected, and its log is appendable. Returns false if it must not lead yet. */
+    /** Called when the replica has been elected and its log accepts appends. Returns false if it must not lead yet. */
     default boolean prepareToLead(Replica replica) {
         return true;
     }
@@ -16,7 +16,7 @@ public interface LeadershipListener {
         onLeading(replica);
     }
 
-    /** The high watermark may have advanced. Called at the end of a turn; the callback may append. */
+    /** Called at the end of an event loop iteration if the high watermark may have advanced. May append records. */
     void onHighWatermark(Replica replica);
 
     /** This broker's leader epoch of the partition has ended. */

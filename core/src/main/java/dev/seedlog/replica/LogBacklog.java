@@ -12,15 +12,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Divides the creation and deletion of many logs over turns. Each takes several system calls, so a topic with a
- * thousand partitions would otherwise stall all clients of the shard.
+ * Spreads the creation and deletion of many logs over several event loop iterations. Each operation takes several
+ * system calls, so a topic with a thousand partitions would otherwise stall all of the shard's clients.
  *
- * <p>A request for a waiting replica creates its log out of turn, if the {@link TurnBudget} has room. So a client
- * rarely notices the backlog. The log of a deleted topic always goes before another one takes its name.
+ * <p>If a request arrives for a queued replica, the log is created immediately unless the {@link TurnBudget} is
+ * exhausted, so clients rarely notice the backlog. A deleted topic's log is always removed before a new log with the
+ * same name is created.
  */
 final class LogBacklog implements TurnBudget.Task {
 
-    /** The costs on ext4, in units of work. */
+    /** The cost of each operation on ext4, in {@link TurnBudget} work units. */
     private static final long CREATION_WORK = 400_000;
     private static final long DELETION_WORK = 150_000;
 
@@ -31,14 +32,14 @@ final class LogBacklog implements TurnBudget.Task {
     private final Map<TopicPartition, PartitionLog> deletions = new LinkedHashMap<>();
     private boolean isScheduled;
 
-    /** {@code opener} gives a replica its log and its role. */
+    /** @param opener opens a replica's log and makes the replica a leader or follower */
     LogBacklog(TurnBudget budget, LogDirectories directories, Consumer<Replica> opener) {
         this.budget = budget;
         this.directories = directories;
         this.opener = opener;
     }
 
-    /** Opens a replica now or later. Recovered logs and those of coordinators never wait. */
+    /** Opens a replica or queues it. Replicas that existed at startup and internal topics are never queued. */
     void open(Replica replica) {
         if (!budget.isSpent() || replica.isOlderThanProcess() || InternalTopics.contains(replica.topic())) {
             openNow(replica);
@@ -48,7 +49,7 @@ final class LogBacklog implements TurnBudget.Task {
         }
     }
 
-    /** Opens a replica if it waits and the turn has room. Returns false if it still waits. */
+    /** Opens a queued replica if the work budget allows. Returns false if the replica is still queued. */
     boolean tryExpedite(Replica replica) {
         if (!budget.isSpent()) {
             expedite(replica);
@@ -56,7 +57,7 @@ final class LogBacklog implements TurnBudget.Task {
         return !creations.contains(replica);
     }
 
-    /** Opens a replica if it waits, also in a turn without room. */
+    /** Opens a queued replica, even if the work budget is exhausted. */
     void expedite(Replica replica) {
         if (creations.contains(replica)) {
             openNow(replica);
@@ -67,7 +68,10 @@ final class LogBacklog implements TurnBudget.Task {
         creations.remove(replica);
     }
 
-    /** Deletes the log of a deleted topic now or later. After a crash, the topic's tombstone does so. */
+    /**
+     * Deletes a deleted topic's log, or queues the deletion. After a crash, the topic's tombstone in the metadata
+     * triggers the deletion again.
+     */
     void deleteWithTopic(PartitionLog log) {
         deletions.put(log.partition(), log);
         if (budget.isSpent()) {
@@ -77,7 +81,7 @@ final class LogBacklog implements TurnBudget.Task {
         }
     }
 
-    /** Completes the deletions. The next start creates the missing logs. */
+    /** Completes the queued deletions. Queued creations are left for the next startup. */
     void stop() {
         creations.clear();
         List.copyOf(deletions.keySet()).forEach(this::deleteNow);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log directories of a broker. It also selects the directory of a new partition. */
+/** Tracks a broker's log directories, and selects the directory for each new replica. */
 public final class LogDirectories {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
@@ -58,7 +58,7 @@ public final class LogDirectories {
         return ids;
     }
 
-    /** Reads which directories get no new replicas (KIP-1066). */
+    /** Reads which directories are cordoned, that is, closed to new replicas (KIP-1066). */
     public void configure(Config config) {
         cordoned = CordonedLogDirs.of(config, all.stream().map(LogStore::path).toList(), this::absolutePath);
     }
@@ -88,7 +88,7 @@ public final class LogDirectories {
         return null;
     }
 
-    /** Whether this is a directory that cannot be used. An id that no directory has may be one's that is offline. */
+    /** Whether a directory may be offline. While any directory is offline, an unknown id could belong to it. */
     boolean isOffline(Uuid id) {
         List<Uuid> online = onlineIds();
         return online.size() < all.size() && !DirectoryIds.isReserved(id) && !online.contains(id);
@@ -110,9 +110,9 @@ public final class LogDirectories {
     }
 
     /**
-     * Selects the directory for a partition without a log: the assigned one, or else the one with the fewest logs. An
-     * offline directory may contain the log. So while one is offline, a log is only created for a replica that may have
-     * an empty one.
+     * Selects the directory for a new log: the assigned directory, or else the directory with the fewest logs. An
+     * offline directory may already contain the partition's log. While any directory is offline, an unassigned
+     * directory is therefore selected only for a replica that can safely start empty.
      *
      * @param assigned the directory that the controller assigned, or zero
      * @param mayBeginEmpty whether an empty log is correct even if the replica had records
@@ -134,7 +134,10 @@ public final class LogDirectories {
         return allOnline || mayBeginEmpty && DirectoryIds.isReserved(assigned) ? fewest : null;
     }
 
-    /** A cordoned directory is the last choice: the controller may have placed a replica before it knew of that. */
+    /**
+     * Ranks cordoned directories last. They stay usable, because the controller may have placed the replica before it
+     * learned of the cordon.
+     */
     private boolean isBetter(LogStore directory, LogStore other) {
         if (isCordoned(directory) != isCordoned(other)) {
             return isCordoned(other);
@@ -144,9 +147,9 @@ public final class LogDirectories {
     }
 
     /**
-     * Renames a log that its replica does not use.
+     * Quarantines an unused log by renaming it.
      *
-     * @return false if its directory is offline; the log stays there until the next start
+     * @return false if the log directory is offline, in which case the log stays until the next startup
      */
     boolean setAside(PartitionLog log, StrayReason reason) {
         try {
@@ -158,7 +161,9 @@ public final class LogDirectories {
         }
     }
 
-    /** Deletes a log, and with its topic also its set-aside files. In an offline directory, it stays. */
+    /**
+     * Deletes a log, including its quarantined files if the topic was deleted. Has no effect in an offline directory.
+     */
     void delete(PartitionLog log, boolean withTopic) {
         try {
             if (withTopic) {
@@ -181,7 +186,7 @@ public final class LogDirectories {
         counts.merge(of(log).path(), -1, Integer::sum);
     }
 
-    /** A log is in another directory now. */
+    /** Records that a log has moved to another directory. */
     void moved(LogStore from, LogStore to) {
         counts.merge(from.path(), -1, Integer::sum);
         counts.merge(to.path(), 1, Integer::sum);
@@ -191,7 +196,7 @@ public final class LogDirectories {
         return counts.getOrDefault(directory.path(), 0);
     }
 
-    /** Writes all appends of this turn. */
+    /** Writes all appends that were queued in this event loop iteration. */
     void writeAll() {
         for (int i = 0; i < all.size(); i++) {
             all.get(i).turnWrites().writeAll();

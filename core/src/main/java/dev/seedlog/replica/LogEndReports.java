@@ -17,8 +17,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reports the log ends of replicas whose partitions wait for an unclean recovery. They are repeated each second,
- * because the controller has them only in memory, and decides when one arrives.
+ * Reports each replica's log end to the controller while its partition waits for unclean recovery. The reports are
+ * repeated every second, because the controller keeps them only in memory and attempts an election only when a report
+ * arrives.
  */
 final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignReplicasToDirsResponse> {
 
@@ -44,7 +45,7 @@ final class LogEndReports extends ReplicaReports<LogEndReports.Report, AssignRep
         this.timer = timers.create("log end report", this::repeatAll);
     }
 
-    /** The end of a log while its partition is in this leader epoch. */
+    /** Describes the end of a log as of the given leader epoch. */
     static ReplicaLogEnd endOf(PartitionLog log, int leaderEpoch) {
         SortedMap<Integer, Long> uncommitted = new TreeMap<>();
         for (EpochEntry entry : log.leaderEpochs().entries()) {

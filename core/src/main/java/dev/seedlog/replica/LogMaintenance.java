@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies retention and expires idle producers periodically, a few logs per turn. */
+/** Periodically applies retention and expires idle producers, for a limited number of logs per event loop iteration. */
 public final class LogMaintenance {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogMaintenance.class);

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the logs from disk when the broker starts. Each turn does a bounded amount of work, so that the shard stays
- * responsive.
+ * Loads the logs from disk when the broker starts. Each event loop iteration does a bounded amount of work, so that the
+ * shard stays responsive.
  */
 public final class LogsRecovery {
 
@@ -48,12 +48,12 @@ public final class LogsRecovery {
         this.next = timers.create("log recovery", this::advance);
     }
 
-    /** Starts with the logs of all online directories, except the metadata log. */
+    /** Starts loading the logs in all online directories, except the metadata log. */
     public void start() {
         start(PartitionOwners.ONLY);
     }
 
-    /** Starts with the logs that this shard owns. */
+    /** Starts loading the logs that this shard owns. */
     public void start(PartitionOwners owners) {
         for (LogStore directory : directories.all()) {
             if (directory.health().isOnline()) {
@@ -119,7 +119,7 @@ public final class LogsRecovery {
             case FAILED -> {
                 running--;
                 if (job.directory.hasCopy(job.partition)) {
-                    // The log that it was made of is elsewhere.
+                    // This was only the copy of a log directory move. The original log is in another directory.
                     return;
                 }
                 if (job.recovery.failure() instanceof CorruptFileException) {

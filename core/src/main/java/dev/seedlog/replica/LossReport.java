@@ -1,13 +1,18 @@
 package dev.seedlog.replica;
 
-/** The progress of this process's report that a replica has lost records ({@link IncompleteReplicas}). */
+/**
+ * Tracks the report to the controller that a replica has lost records. Not persisted. See {@link IncompleteReplicas}.
+ */
 enum LossReport {
-    /** This process has found no loss. */
+    /** No loss has been detected since the broker started. */
     NONE,
-    /** The replica's directory is gone, and its new log has had nothing from a leader yet. That one may be gone too. */
+    /**
+     * The replica's log directory is missing, and its new log has not received any records yet. The report is deferred
+     * because the leader's directory may be missing too.
+     */
     DEFERRED,
-    /** The replica is reported as incomplete, and the metadata does not show that yet. */
+    /** The replica has been reported as incomplete, but the report is not in the metadata yet. */
     SENT,
-    /** The metadata has shown it. */
+    /** The report has appeared in the metadata. */
     RECORDED
 }

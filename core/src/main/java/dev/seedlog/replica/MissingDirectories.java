@@ -16,13 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a replica may begin again after its log directory has gone. An unmounted disk looks like a replaced
- * one. An empty log would give the offsets of the absent records out again, and displace them when the disk returns.
+ * Decides whether a replica may start with an empty log when its log directory is missing. The broker cannot tell an
+ * unmounted disk from a replaced disk. An empty log could reuse the offsets of the missing records, and would supersede
+ * those records when the disk returns.
  *
- * <p>So a replica gets an empty log only while another replica leads. The last leader thereby waits, and keeps a stale
- * replica from being elected. An operator confirms the loss with the file {@link LogFileNames#REPLACED}, which
- * {@code seedlog format} creates too. It is deleted when no replica is assigned to a missing directory, so it never
- * covers a later loss.
+ * <p>An empty log is therefore created only while another replica is the leader. The last leader waits for its disk,
+ * which also prevents the election of a stale replica. An operator confirms that the disk is lost by creating the
+ * marker file {@link LogFileNames#REPLACED}; {@code seedlog format} also creates it. The marker is deleted as soon as
+ * no replica is assigned to a missing directory, so it never applies to a later loss.
  */
 final class MissingDirectories {
 
@@ -54,7 +55,7 @@ final class MissingDirectories {
                 .map(partition -> partition.directoryOf(brokerId)).distinct();
     }
 
-    /** Deletes a confirmation that the replicas of all shards have used. */
+    /** Deletes the marker files once no replica on any shard needs them. */
     void onMetadata(MetadataImage image) {
         if (!confirming.isEmpty()
                 && assignedIn(image).noneMatch(id -> directories.isGone(id) || directories.isOffline(id))) {
@@ -71,7 +72,7 @@ final class MissingDirectories {
         }
     }
 
-    /** Whether a replica without a log may get an empty one in {@code target}. */
+    /** Whether an empty log may be created in {@code target} for a replica that has no log. */
     boolean mayCreateLog(Replica replica, LogStore target) {
         Uuid assigned = replica.assignedDirectory();
         if (!directories.isGone(assigned) || !confirming.isEmpty() || replica.metadata().isLedByOtherThan(brokerId)) {

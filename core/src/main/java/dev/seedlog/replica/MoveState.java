@@ -1,19 +1,19 @@
 package dev.seedlog.replica;
 
 /**
- * The steps of a move between log directories. Each leads to the next one, and REPLACING back to ASSIGNING if the
- * metadata changes again.
+ * The steps of a log directory move, in order. REPLACING returns to ASSIGNING if the replica's directory changes in the
+ * metadata again.
  */
 public enum MoveState {
-    /** A compaction of the log must end. Then its compacted offset is stored in the target directory. */
+    /** Waits for a running compaction to end, then checkpoints the log's compacted offset in the target directory. */
     PREPARING,
-    /** The copy grows until it has all records. */
+    /** Copies batches until the copy has caught up with the log. */
     COPYING,
-    /** The target directory is reported to the controller, and the metadata must name it. */
+    /** Reports the target directory to the controller, and waits for it to appear in the metadata. */
     ASSIGNING,
-    /** The copy replaces the log at the end of a turn in which it has all records. */
+    /** Replaces the log with the copy, at the end of an event loop iteration in which the copy has all records. */
     REPLACING,
-    /** The log is in the target directory. When its name there is durable, the former files are deleted. */
+    /** The log is now in the target directory. The old files are deleted once the rename is durable. */
     DELETING,
     /** The move is complete, cancelled or abandoned. */
     DONE

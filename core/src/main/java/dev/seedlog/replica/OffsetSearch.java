@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds offsets by timestamp for ListOffsets, one at a time. The time index finds the batch, which is then decoded in
- * slices of the {@link TurnBudget}.
+ * Finds an offset by timestamp for ListOffsets. The time index locates the batch, which is then decoded incrementally
+ * within the {@link TurnBudget}. An instance runs one search at a time.
  */
 public final class OffsetSearch {
 
@@ -40,7 +40,10 @@ public final class OffsetSearch {
     private boolean isOfMaxTimestamp;
     /** The batch that is being searched; null if none is left. */
     private @Nullable BatchPosition position;
-    /** Both are null without a copy of that batch. The copy is charged to no client, so it ends with its search. */
+    /**
+     * A heap copy of that batch and a reader for it, or both null. The copy is not charged to any client's memory
+     * budget, so it must not outlive the search.
+     */
     private @Nullable RecordBatch batch;
     private @Nullable RecordReader reader;
     private boolean isBatchBegun;
@@ -48,7 +51,7 @@ public final class OffsetSearch {
     /**
      * A search that uses a shard's codecs.
      *
-     * @param maxBatchBytes a search makes no progress at a larger batch, which it leaves to another search
+     * @param maxBatchBytes the largest batch to read; the search stalls at a larger batch, which needs another instance
      */
     public OffsetSearch(Codecs codecs, TurnBudget budget, long maxBatchBytes) {
         this.codecs = codecs;
@@ -56,7 +59,7 @@ public final class OffsetSearch {
         this.maxBatchBytes = maxBatchBytes;
     }
 
-    /** Begins to search the first visible record whose timestamp is not smaller. */
+    /** Starts a search for the first visible record whose timestamp is at least {@code minTimestampMs}. */
     public void beginByTimestamp(PartitionLog searched, long minTimestampMs, long visibleEnd) {
         begin(searched, visibleEnd, false);
         timestampMs = minTimestampMs;
@@ -64,8 +67,8 @@ public final class OffsetSearch {
     }
 
     /**
-     * Begins to search the first record with the largest timestamp. Nothing is found if it is not visible to the reader
-     * yet. As in Kafka, it may be before the log start.
+     * Starts a search for the first record with the largest timestamp. The search finds nothing if that record is not
+     * yet visible to the client. As in Kafka, the record may precede the log start offset.
      */
     public void beginByMaxTimestamp(PartitionLog searched, long visibleEnd) {
         begin(searched, visibleEnd, true);
@@ -103,7 +106,7 @@ public final class OffsetSearch {
         }
     }
 
-    /** Drops the batch, also that of an unfinished search. */
+    /** Releases the current batch, even if the search is unfinished. */
     public void end() {
         if (reader != null) {
             reader.release();

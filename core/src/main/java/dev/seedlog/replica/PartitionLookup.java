@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the partitions named in requests, or the error to return for them. It is the way from a client's request to a
- * replica, and takes a {@link Grant}.
+ * Resolves a partition in a client request to the local replica, or to the error to return. A lookup requires a
+ * {@link Grant}, which proves that the client is authorized.
  */
 public final class PartitionLookup {
 
@@ -51,7 +51,7 @@ public final class PartitionLookup {
 
         /**
          * The error for a client that needs the leader. A follower also compares the epochs, so the client learns
-         * which of the two has stale metadata (KIP-320).
+         * whether it or the broker has stale metadata (KIP-320).
          *
          * @param knownEpoch the client's leader epoch, or -1
          */
@@ -72,7 +72,7 @@ public final class PartitionLookup {
         this.grants = grants;
     }
 
-    /** The grants of this shard. */
+    /** Issues and renews authorization grants on this shard. */
     public Grants grants() {
         return grants;
     }
@@ -92,7 +92,7 @@ public final class PartitionLookup {
         return replicas.clock();
     }
 
-    /** The name of a topic that a request names by id or by name; null if the id is unknown. */
+    /** Resolves a request's topic id or topic name to the topic name; null if the id is unknown. */
     public @Nullable String nameOf(Uuid topicId, @Nullable String topic) {
         if (!byId(topicId, topic)) {
             return topic;
@@ -101,7 +101,9 @@ public final class PartitionLookup {
         return known == null ? null : known.name();
     }
 
-    /** A grant for an operation on a topic; null if it is denied, or if the name is that of an unknown id. */
+    /**
+     * Authorizes an operation on a topic. Returns null if it is denied, or if {@code topic} is null (an unknown id).
+     */
     public @Nullable Grant authorize(ClientInfo client, AclOperation operation, @Nullable String topic) {
         return topic == null ? null : grants.on(client, operation, ResourceType.TOPIC, topic);
     }
@@ -109,7 +111,7 @@ public final class PartitionLookup {
     /**
      * Finds a partition for a client.
      *
-     * @param grant a grant that was issued or renewed in this turn; null if the client has none
+     * @param grant a grant that was issued or renewed in this event loop iteration; null if the client has none
      * @throws IllegalArgumentException if the grant is for another resource
      */
     public Result find(@Nullable Grant grant, Uuid topicId, @Nullable String topic, int partition) {
@@ -128,8 +130,9 @@ public final class PartitionLookup {
     }
 
     /**
-     * Like {@link #find}, but never fails for a log that is yet to be created. A log accepts any sequence of an unknown
-     * producer, so a second batch in flight would overtake the rejected one for ever.
+     * Like {@link #find}, but creates a queued log immediately instead of failing. A log accepts any sequence number
+     * from an unknown producer, so if the first batch were rejected, a second in-flight batch could permanently
+     * overtake it.
      */
     public Result findForAppend(@Nullable Grant grant, Uuid topicId, @Nullable String topic, int partition) {
         Result result = find(grant, topicId, topic, partition);

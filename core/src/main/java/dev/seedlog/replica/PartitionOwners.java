@@ -1,11 +1,11 @@
 package dev.seedlog.replica;
 
 /**
- * Maps partitions to the shards of a node. The owner has the log, the leader and the coordinators of a partition.
- * Consecutive partitions are spread evenly.
+ * Maps partitions to a node's shards. The owning shard holds a partition's log, leader state and coordinators.
+ * Consecutive partitions are spread evenly over the shards.
  *
- * <p>The owner depends on the topic's name, not on its id, because the log's directory does, too. After a topic is
- * deleted and created again, the same shard deletes the old log and creates the new one, in this order.
+ * <p>Ownership is based on the topic name rather than the topic id, because the log's directory is named after the
+ * topic. When a topic is deleted and recreated, the same shard first deletes the old log and then creates the new log.
  *
  * @param self the number of this shard
  * @param count the number of shards

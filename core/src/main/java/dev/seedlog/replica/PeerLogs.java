@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Asks other brokers about their replicas of partitions without a leader. */
+/** Queries other brokers for the log ends of leaderless partitions. */
 @FunctionalInterface
 public interface PeerLogs {
     /** A partition that has no leader in an epoch, so that its logs do not change. */
@@ -23,9 +23,10 @@ public interface PeerLogs {
     }
 
     /**
-     * Finds the ends of a broker's logs.
+     * Looks up the log ends on another broker.
      *
-     * @param done is called once, perhaps at once; partitions are absent if the broker has not revealed their ends
+     * @param done called once, possibly before this method returns; omits partitions for which the broker returned no
+     *     log end
      */
     void findEnds(int brokerId, List<Leaderless> partitions, Consumer<Map<Leaderless, ReplicaLogEnd>> done);
 }

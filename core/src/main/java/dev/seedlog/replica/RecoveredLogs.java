@@ -17,8 +17,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs that were found on disk at start-up, until the metadata assigns or deletes them. Two directories may have
- * logs of the same name: if one was offline while its topic was deleted, the new topic's log is in the other.
+ * Holds the logs found on disk at startup, until they are matched against the cluster metadata.
+ *
+ * <p>Two log directories can contain logs with the same name. For example, if a topic is deleted and recreated while
+ * one directory is offline, the new topic's log is created in another directory.
  */
 final class RecoveredLogs {
 
@@ -44,12 +46,14 @@ final class RecoveredLogs {
     }
 
     /**
-     * Removes and returns the log of a partition: one with its topic id, or else one without an id. If the metadata
-     * does not decide between several, the most complete log is taken. A failing disk has left the others behind.
+     * Removes and returns a partition's log, preferring a log with the right topic id to a log without an id. If the
+     * metadata does not decide between several logs, the most complete log wins; the others are leftovers from a disk
+     * failure.
      *
      * @param assigned the directory in the metadata; a log there is preferred
-     * @param assignedOffline whether that directory is offline: then a log elsewhere may be what a move has left behind
-     * @return null if there is none
+     * @param assignedOffline whether that directory is offline, in which case a log elsewhere may be left over from a
+     *     log directory move
+     * @return null if there is no usable log
      */
     @Nullable PartitionLog take(TopicPartition name, Uuid topicId, Uuid assigned, boolean assignedOffline) {
         List<Found> candidates = loaded.getOrDefault(name, List.of());
@@ -71,16 +75,16 @@ final class RecoveredLogs {
     }
 
     /**
-     * Whether a log of this name that could not be loaded may be the right one. It is not if the controller assigned
-     * another directory.
+     * Whether the correct log might be another log with the same name that failed to load. That is ruled out if the
+     * found log has a topic id and is in the assigned directory.
      */
     private boolean isDoubtful(TopicPartition name, Found found, Uuid assigned) {
         return hasFailed(name) && (found.log.topicId().isZero() || !found.directoryId.equals(assigned));
     }
 
     /**
-     * Removes and returns the remaining logs of a partition whose log was taken: a move has left them behind. They stay
-     * if another one could not be loaded.
+     * Removes and returns the logs left over from log directory moves, after the partition's current log was taken.
+     * Returns nothing if a log with the same name failed to load.
      */
     List<PartitionLog> takeFormer(TopicPartition name) {
         List<PartitionLog> former = new ArrayList<>();
@@ -93,7 +97,7 @@ final class RecoveredLogs {
         return former;
     }
 
-    /** Takes out a copy of a partition's log that was to replace it; null if there is none. */
+    /** Removes and returns the copy from an unfinished log directory move; null if there is none. */
     @Nullable PartitionLog takeCopy(TopicPartition name, Uuid topicId) {
         for (Found found : loaded.getOrDefault(name, List.of())) {
             if (found.isOf(topicId) && found.log.kind() == LogKind.COPY) {
@@ -109,7 +113,7 @@ final class RecoveredLogs {
         return failed.contains(name);
     }
 
-    /** The replica of a partition was deleted. Logs that failed to load are not those of a later topic of this name. */
+    /** Forgets a deleted replica's load failure, so that it does not affect a later topic with the same name. */
     void deleted(TopicPartition name) {
         failed.remove(name);
     }
@@ -127,8 +131,8 @@ final class RecoveredLogs {
     }
 
     /**
-     * Removes and returns all remaining logs, except empty ones without a topic id. A log stays if another one of its
-     * name could not be loaded, because the operator may have to choose between them.
+     * Removes and returns all remaining logs, except empty ones without a topic id. A log stays if another log with the
+     * same name could not be loaded, because the operator may have to choose between them.
      */
     List<PartitionLog> takeStrays() {
         List<PartitionLog> strays = new ArrayList<>();

@@ -15,23 +15,57 @@ import dev.seedlog.replica.leader.PartitionLeader;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** This broker's replica of a partition, in any state. */
+/**
+ * This broker's replica of one partition: its log, its latest metadata and its current role.
+ *
+ * <p>The role that the controller assigns cannot always be taken immediately. The log may not exist yet, may have lost
+ * records, or may be in the middle of a truncation. This class therefore keeps the assigned state ({@link #metadata()})
+ * separate from the actual state, which is one of the following:
+ *
+ * <ul>
+ *   <li><b>No log:</b> creation is queued in the {@link LogBacklog}, or {@link ReplicaLogOpener} could not safely open
+ *       or create the log.
+ *   <li><b>No role:</b> for example, the log directory is offline or the replica has lost records
+ *       ({@link IncompleteReplicas}).
+ *   <li><b>Follower:</b> {@link #follower()} serves consumers. A fetcher replicates the log if the partition has a
+ *       leader.
+ *   <li><b>Elected but waiting:</b> {@link #awaitingLead()} is set until a truncation is durable, tiered storage is
+ *       ready, or a corrupt replica has resigned.
+ *   <li><b>Leader:</b> {@link #leader()} serves producers, consumers and followers.
+ * </ul>
+ *
+ * <p>For example, a follower that is elected during a truncation stops following, returns NOT_LEADER_OR_FOLLOWER until
+ * the truncation is durable, and only then starts to lead. {@link ReplicaRoles} makes these transitions.
+ *
+ * <p>Invariants: at most one of {@code leader}, {@code follower} and {@code awaitingLead} is set, and only if the
+ * replica has a log. Ending a role notifies every request that waits on it. Only the owning shard accesses an instance.
+ */
 public final class Replica {
 
     private final Uuid topicId;
     private final String topic;
     private final int partition;
     private final boolean olderThanProcess;
+    /** Null until the log is opened. A log directory move keeps the same log object. */
     private @Nullable PartitionLog log;
+    /** How far a loss of records has been reported to the controller. */
     private LossReport lossReport = LossReport.NONE;
+    /** Set while this replica acts as the leader. */
     private @Nullable PartitionLeader leader;
+    /** Set while this replica is a follower. Replaced in each leader epoch. */
     private @Nullable PartitionFollower follower;
+    /** The error returned to clients while {@code leader} is null. */
     private ErrorCode unavailable = ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    /** The partition's latest committed metadata, which may be ahead of the actual role. */
     @LateInit
     private PartitionImage metadata;
+    /** The metadata that elected this replica, while the replica is not ready to lead. */
     private @Nullable PartitionImage awaitingLead;
+    /** Set when a leader could not repair the log. Cleared once the log is intact. */
     private boolean repairFailed;
+    /** Set when the controller does not support our request to leave the ISR. */
     private boolean resignationRejected;
+    /** The directory in the metadata, which may be a reserved id or differ from the log's actual directory. */
     private Uuid assignedDirectory = DirectoryIds.UNASSIGNED;
 
     Replica(Uuid topicId, String topic, int partition, boolean olderThanProcess) {
@@ -63,7 +97,7 @@ public final class Replica {
         return new TopicPartitionId(topicId, partition);
     }
 
-    /** Whether the metadata had this replica when the process started, so that an earlier one may have had a log. */
+    /** Whether this replica was already assigned when the broker started, and so may have had a log before. */
     boolean isOlderThanProcess() {
         return olderThanProcess;
     }
@@ -116,36 +150,45 @@ public final class Replica {
         return metadata;
     }
 
-    /** Whether the log has damage while this broker is in the ISR, and another member could lead in its place. */
+    /** Whether this replica should leave the ISR, because its log is corrupt and another ISR member could lead. */
     boolean shouldResign(int brokerId, BrokerRegistrations brokers) {
         return !requireLog().damage().isEmpty() && metadata.isr().containsInt(brokerId)
                 && metadata.isr().stream().anyMatch(id -> id != brokerId && brokers.isActive(id) && mayRepairThis(id));
     }
 
-    /** Whether an elected replica leaves the leadership to another one. Kafka's controller would never elect that. */
+    /**
+     * Whether an elected replica should wait for its resignation instead of leading. It must not wait under a Kafka
+     * controller, which would never elect another leader.
+     */
     boolean awaitsResignation(int brokerId, BrokerRegistrations brokers) {
         return !resignationRejected && shouldResign(brokerId, brokers);
     }
 
-    /** Records whether the controller has rejected the last resignation, because it knows none. */
+    /**
+     * Records whether the controller rejected our request to leave the ISR. Apache Kafka controllers do not support
+     * that request.
+     */
     void setResignationRejected(boolean rejected) {
         resignationRejected = rejected;
     }
 
-    /** A follower with damage of its own is tried once. Otherwise damaged replicas would resign in turn for ever. */
+    /**
+     * Whether another replica might repair this log. A follower that is also corrupt is tried only once; otherwise
+     * corrupt replicas would pass the leadership back and forth forever.
+     */
     private boolean mayRepairThis(int otherBrokerId) {
         return !repairFailed || leader == null || !leader.isKnownDamaged(otherBrokerId);
     }
 
-    /** Records whether this replica has followed a leader that could not repair its present damage. */
+    /** Records whether this replica has followed a leader that could not repair the current corruption. */
     void setRepairFailed(boolean failed) {
         repairFailed = failed;
     }
 
     /**
-     * Whether this replica may have an empty log although an offline directory could contain its records. It may if the
-     * partition is still in its first epochs, so no broker has restarted as its leader: each restart raises both
-     * epochs. A replica that has not reported a directory yet may too, unless it can be elected before it has fetched.
+     * Whether this replica can safely start with an empty log while a log directory is offline. That is the case if the
+     * leader epoch and partition epoch are still 0, because a leader restart would have increased both. It is also the
+     * case if the replica has not reported a directory yet and cannot be elected before it has fetched.
      */
     boolean mayBeginEmpty(int brokerId) {
         return metadata.leaderEpoch() == 0 && metadata.partitionEpoch() == 0
@@ -181,12 +224,12 @@ public final class Replica {
         awaitingLead = image;
     }
 
-    /** The metadata of the leadership that waits for the log. */
+    /** The metadata that elected this replica, if the replica is still waiting to lead; otherwise null. */
     @Nullable PartitionImage awaitingLead() {
         return awaitingLead;
     }
 
-    /** Ends the current leader epoch. Waiting requests get the error. */
+    /** Ends the current role. Waiting requests get the error. */
     void end(ErrorCode why) {
         unavailable = why;
         awaitingLead = null;

@@ -2,12 +2,12 @@ package dev.seedlog.replica;
 
 import dev.seedlog.log.PartitionLog;
 
-/** Callbacks for the logs of a shard's replicas, in any role. */
+/** Receives lifecycle events for the logs of a shard's leaders and followers. */
 interface ReplicaListener {
     ReplicaListener NONE = new ReplicaListener() {
     };
 
-    /** The replica's log is new, or has got its configuration again. */
+    /** Called when the replica's log is opened or reconfigured. */
     default void onConfigured(Replica replica) {
     }
 

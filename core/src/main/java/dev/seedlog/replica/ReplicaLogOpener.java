@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives each replica its log: the one that recovery has found, or a new one. Logs that belong to no replica are set
- * aside. A replica gets no empty log while its records may be in a directory that is offline or was not loaded.
+ * Opens each replica's log, by using the log recovered from disk or by creating a new log. Logs that belong to no
+ * replica are quarantined. An empty log is not created while the replica's records may be in an offline directory or in
+ * a log that failed to load.
  */
 final class ReplicaLogOpener {
 
@@ -68,7 +69,7 @@ final class ReplicaLogOpener {
         PartitionLog log = recovered.take(name, replica.topicId(), assigned, directories.isOffline(assigned));
         PartitionLog copy = recovered.takeCopy(name, replica.topicId());
         if (log == null && copy != null && directories.onlineIds().size() < directories.all().size()) {
-            // The log that the copy was made of must be in a directory that is offline.
+            // Only the copy from a log directory move was found, so the original must be in an offline directory.
             recovered.failed(name);
         }
         if (log == null && recovered.hasFailed(name)) {
@@ -79,7 +80,7 @@ final class ReplicaLogOpener {
             for (PartitionLog earlier : recovered.takeOthers(name, replica.topicId())) {
                 StrayReason reason = StrayReason.of(earlier.topicId(), StrayReason.OTHER_TOPIC);
                 if (!directories.setAside(earlier, reason) && log == null && earlier.topicId().isZero()) {
-                    // Its records may be those of this partition.
+                    // The log has no topic id, so its records may belong to this partition.
                     recovered.failed(name);
                 }
             }
@@ -106,17 +107,17 @@ final class ReplicaLogOpener {
             }
             disowned.supersede(replica);
         } catch (LogDirectoryOffline e) {
-            // With a log, only its move to another directory has failed.
+            // If the replica has a log, only the log directory move failed, and the replica is still usable.
             if (replica.log() == null) {
                 unusable(replica);
             }
         }
     }
 
-    /** Takes a log that was found on disk, and sets aside the logs that its earlier moves have left behind. */
+    /** Adopts a log found on disk, and quarantines any logs left over from its earlier directory moves. */
     private void adopt(PartitionLog log, TopicPartition name, Uuid assigned) {
         if (directories.isGone(assigned)) {
-            // This log may be what a move to the assigned directory has left behind.
+            // This log may be a stale leftover from a move to the missing directory.
             log.damage().addMissingEnd();
         }
         for (PartitionLog former : recovered.takeFormer(name)) {
@@ -125,8 +126,8 @@ final class ReplicaLogOpener {
     }
 
     /**
-     * Makes an empty log; null if no directory may have it now. If a disk fails, another directory is selected. A copy
-     * of a log that is gone is set aside.
+     * Creates an empty log, or returns null if that is not currently safe or possible. If a disk fails, another
+     * directory is tried. An unfinished copy whose original log is missing is quarantined.
      */
     private @Nullable PartitionLog create(Replica replica, TopicPartition name, PartitionImage partition,
             @Nullable PartitionLog copy) {
@@ -177,7 +178,7 @@ final class ReplicaLogOpener {
         }
     }
 
-    /** Renames logs that belong to no replica: it was reassigned, or the metadata does not know their topic. */
+    /** Quarantines logs that belong to no replica, because the partition was reassigned or the topic is unknown. */
     void renameStrayLogs() {
         for (PartitionLog stray : recovered.takeStrays()) {
             try {
@@ -191,7 +192,7 @@ final class ReplicaLogOpener {
         }
     }
 
-    /** A replica was deleted: a later one of this name does not depend on the logs that were found for it. */
+    /** Forgets a deleted replica, so that its startup state does not affect a later replica with the same name. */
     void onDeleted(Replica replica) {
         recovered.deleted(nameOf(replica));
         missing.onDeleted(replica);

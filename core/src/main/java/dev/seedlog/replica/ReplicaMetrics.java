@@ -26,7 +26,7 @@ public final class ReplicaMetrics {
     private static final MetricColumns LOGS = new MetricColumns("kafka.log", "Log",
             List.of("LogEndOffset", "LogStartOffset", "NumLogSegments", "RetentionSizeInPercent", "Size"), PARTITION);
     private static final int PERCENT = 100;
-    /** A transaction may last for so much longer than the longest timeout, before it counts as late. */
+    /** How long a transaction may exceed the maximum transaction timeout before it counts as late. */
     private static final long TRANSACTION_GRACE_MS = 300_000;
 
     private final Replicas replicas;
@@ -65,7 +65,7 @@ public final class ReplicaMetrics {
         totals.report(report);
     }
 
-    /** A partition that this broker follows has zeros, as in Kafka. */
+    /** Adds a partition's gauges. As in Kafka, followers report zeros. */
     private static void addPartition(MetricTable partitions, String[] tags, Replica replica, @Nullable IsrStatus isr) {
         if (isr == null) {
             partitions.add(tags, 0, 0, 0, 0, 0, 0);

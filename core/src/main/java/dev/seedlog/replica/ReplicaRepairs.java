@@ -30,26 +30,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs the replicas of a shard whose logs have damaged ranges. Such a replica resigns from leadership and the ISR if
- * another member can lead, and its fetcher gets the range from the leader. The last ISR member keeps leading.
+ * Repairs a shard's corrupt logs from other replicas. A replica with a corrupt offset range resigns, that is, asks the
+ * controller to remove it from the leadership and the ISR, provided that another ISR member can lead. It then fetches
+ * the range from the leader. The last ISR member keeps leading.
  *
- * <p>If the damaged leader of a compacted log cannot repair a follower, the follower defers its repair and rejoins the
- * ISR. The leader then resigns once, because that follower may be able to repair it.
+ * <p>The leader of a compacted partition may be corrupt too, and unable to repair a follower. The follower then defers
+ * its repair and rejoins the ISR. The leader resigns once, because that follower may be able to repair the leader's
+ * log.
  *
- * <p>Invariant: a replica gives up valid records only after the leader has sent them, and the controller has confirmed
- * that the replica is in neither the ISR nor the ELR. Until then it may be elected, and is better than an empty one.
+ * <p>Invariant: a replica discards valid records only after the leader has shown that it can send them, and the
+ * controller has confirmed that the replica is in neither the ISR nor the ELR. Until then the replica could be elected,
+ * and a partly corrupt log is better than an empty log.
  *
- * <p>Kafka's controller knows no resignation. A damaged leader then leads all the same, and a follower leaves the
- * ISR by its lag. In place of the confirmation, a truncated replica counts as
- * {@linkplain IncompleteReplicas incomplete}.
+ * <p>Apache Kafka controllers do not support resignation. Under such a controller, a corrupt leader keeps leading, and
+ * a corrupt follower leaves the ISR by falling behind. Since there is no confirmation, a truncated replica is reported
+ * as {@linkplain IncompleteReplicas incomplete} instead.
  */
 public final class ReplicaRepairs implements DamageListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);
     private static final long CHECK_INTERVAL_NANOS = Nanos.ofMillis(200);
-    /** A damaged range is read again at every 25th check, in case an operator has restored it. */
+    /** A corrupt range is re-read at every 25th check, in case an operator has restored the file. */
     private static final int CHECKS_PER_READ = 25;
-    /** A deferred repair is retried every ten seconds. Each failure shows the leader that the damage lasts. */
+    /**
+     * A deferred repair is retried every ten seconds. Each failure tells the leader that the follower is still corrupt.
+     */
     private static final int CHECKS_PER_RETRY = 50;
 
     private final ShardEnv env;
@@ -67,23 +72,23 @@ public final class ReplicaRepairs implements DamageListener {
 
     /** The state of one replica's repair. */
     private static final class Repair {
-        /** The damage has changed since the fetcher began. */
+        /** Set when the corrupt ranges have changed since the fetcher started. */
         private boolean outdated;
-        /** Counts such changes: a resignation from before one allows no truncation. */
+        /** Counts changes of the corrupt ranges. A resignation sent before a change does not permit a truncation. */
         private int changes;
         private int checks;
-        /** The checks since the fetcher has deferred the repair. */
+        /** The number of checks since the fetcher deferred the repair. */
         private int deferredChecks;
         private boolean resigning;
-        /** The checks until an ISR member asks again, because Kafka's controller has rejected its resignation. */
+        /** The number of checks to wait before resigning again, after a Kafka controller rejected the request. */
         private int checksUntilResignation;
         /** The last leader epoch in which the operator was warned that this leader cannot resign. */
         private int warnedLeaderEpoch = -1;
     }
 
     /**
-     * @param resignations sends to the controller, independently of the proposals of leaders
-     * @param onRepaired receives each log that has no damage any more
+     * @param resignations sends resignations to the controller, separately from the leaders' ISR proposals
+     * @param onRepaired called with each log that is intact again
      */
     public ReplicaRepairs(ShardEnv env, int brokerId, Replicas replicas, ReplicaFetcherManager following,
             IsrProposals resignations, LogScrubber scrubber, Consumer<PartitionLog> onRepaired) {
@@ -94,7 +99,7 @@ public final class ReplicaRepairs implements DamageListener {
         this.resignations = resignations;
         this.scrubber = scrubber;
         this.onRepaired = onRepaired;
-        // The end of the turn checks, when all appends are written.
+        // The check itself runs in endTurn(), after all appends are written.
         this.timer = env.timers().create("replica repairs", () -> checkDue = true);
     }
 
@@ -155,7 +160,7 @@ public final class ReplicaRepairs implements DamageListener {
         }
         if (repair.outdated && isUsable(log)) {
             repair.outdated = false;
-            // Recovery distinguishes damage from a torn write only below the recovery point.
+            // Recovery distinguishes corruption from a torn write only below the recovery point.
             log.requestFlush();
             following.unfollow(log);
             replicas.roles().update(replica);
@@ -187,7 +192,7 @@ public final class ReplicaRepairs implements DamageListener {
         return following.refetchOffset(log) != ReplicaFetcherManager.NO_OFFSET;
     }
 
-    /** The truncated records are set aside, so the directory needs room for a second copy of them. */
+    /** Checks that there is disk space for a second copy of the records, because truncated records are quarantined. */
     private boolean hasRoomToRefetch(PartitionLog log) {
         LocalTier segments = new LocalTier(log);
         long bytes = segments.bytesFrom(segments.segmentBaseOf(following.refetchOffset(log)));
@@ -259,6 +264,10 @@ public final class ReplicaRepairs implements DamageListener {
     }
 
     /** The marker comes first. Otherwise a kill could leave a short log that passes for a whole one. */
+    /**
+     * Truncates without the controller's confirmation. The log is marked as incomplete first, because otherwise a crash
+     * could leave a truncated log that appears intact.
+     */
     private void truncateUnconfirmed(Replica replica) {
         truncate(replica, replica.requireLog().damage()::addMissingEnd);
         if (isUsable(replica.requireLog())) {
@@ -284,7 +293,8 @@ public final class ReplicaRepairs implements DamageListener {
                 log.truncateFullyAndStartAt(offset);
             }
         } catch (LogDirectoryOffline | CorruptFileException e) {
-            // The directory's listener knows, or the scrubber adds a range.
+            // Handled elsewhere: the directory's listener has been notified, or the scrubber will record the corrupt
+            // range.
             LOG.debug("Partition {}: not truncated: {}", replica, e.getMessage());
         }
         onDamageChanged(replica);
@@ -295,13 +305,13 @@ public final class ReplicaRepairs implements DamageListener {
         scrubber.start();
     }
 
-    /** Reports the replicas with damage. */
+    /** Reports the scrubber metrics and the number of corrupt replicas. */
     public void report(MetricReport report) {
         scrubber.report(report);
         report.gauge(MetricName.of("kafka.server", "ReplicaManager", "DamagedReplicaCount"), repairs.size());
     }
 
-    /** Stops for good. */
+    /** Stops permanently. */
     public void stop() {
         stopped = true;
         timer.stop();

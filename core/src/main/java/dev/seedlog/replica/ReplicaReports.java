@@ -33,7 +33,7 @@ abstract class ReplicaReports<V, A> {
     ReplicaReports(Timers timers, String name, long retryNanos) {
         this.name = name;
         this.retryNanos = retryNanos;
-        // The end of the turn sends the request.
+        // The timer only wakes the event loop; endTurn() sends the request.
         this.retry = timers.create(name + " retry", () -> {});
     }
 
@@ -76,7 +76,7 @@ abstract class ReplicaReports<V, A> {
         send(sent, new Receiver());
     }
 
-    /** Stops for good. */
+    /** Stops permanently. */
     public void stop() {
         stopped = true;
         retry.stop();

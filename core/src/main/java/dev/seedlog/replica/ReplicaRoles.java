@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes replicas leaders or followers, ends their roles, and notifies the {@link LeadershipListener}s. A replica has no
- * role while it is incomplete or its directory is offline.
+ * role while it is marked as having lost records ({@link IncompleteReplicas}) or its log directory is offline.
  */
 final class ReplicaRoles {
 
@@ -47,7 +47,7 @@ final class ReplicaRoles {
         listeners.add(listener);
     }
 
-    /** Leads or follows, as the metadata says. No appends may be queued. */
+    /** Makes the replica a leader or follower according to its metadata. The log must have no queued appends. */
     void update(Replica replica) {
         PartitionImage partition = replica.metadata();
         replica.requireLog().setFullyReplicated(partition.isr().size() == partition.replicas().size());
@@ -93,14 +93,14 @@ final class ReplicaRoles {
         }
         end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
         if (hasLaterBatches(replica.requireLog(), partition.leaderEpoch())) {
-            // A leader would take these batches for damage, and its followers would truncate them.
+            // A leader would treat these batches as corrupt, and its followers would truncate them.
             replica.requireLog().probes().report(LOG, new ReplicaEvent.AheadOfMetadata(replica.name(),
                     replica.requireLog().leaderEpochs().latestEpoch(), partition.leaderEpoch()));
             return;
         }
         if (!replica.requireLog().isAppendable() || replica.awaitsResignation(brokerId, context.brokers())
                 || !listeners.stream().allMatch(listener -> listener.prepareToLead(replica))) {
-            // A truncation must be durable before the log gets new records. A damaged log leads only as a last resort.
+            // A truncation must be durable before the log gets new records. A corrupt log leads only as a last resort.
             replica.awaitLead(partition);
             return;
         }
@@ -110,7 +110,10 @@ final class ReplicaRoles {
         listeners.forEach(listener -> listener.onLeading(replica));
     }
 
-    /** Whether several batches are of a later epoch. No checksum covers an epoch, so one alone may be a flipped bit. */
+    /**
+     * Whether the log ends with several batches from a later leader epoch. The batch checksum does not cover the epoch,
+     * so a single such batch may just be a flipped bit.
+     */
     private static boolean hasLaterBatches(PartitionLog log, int leaderEpoch) {
         if (log.leaderEpochs().epochOf(log.logEndOffset() - 1) <= leaderEpoch) {
             return false;
@@ -148,14 +151,14 @@ final class ReplicaRoles {
         }
     }
 
-    /** The replica's log may be ready, as after a durable truncation: it leads now, if it waited for that. */
+    /** Retries a pending transition to leader, for example after a truncation has become durable. */
     void onAppendable(Replica replica) {
         if (replica.awaitingLead() != null) {
             lead(replica, replica.awaitingLead());
         }
     }
 
-    /** Ends the turn for the consumers that wait for a follower's records. */
+    /** Wakes consumers that are waiting for a follower's records, at the end of an event loop iteration. */
     void endTurn() {
         followerReads.endTurn();
     }

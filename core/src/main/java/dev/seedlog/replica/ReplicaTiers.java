@@ -66,7 +66,7 @@ public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
 
     @Override
     public void onHighWatermark(Replica replica) {
-        // Uploads begin at intervals.
+        // Uploads are started periodically, not by high watermark changes.
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
         onConfigured(replica);
     }
 
-    /** The reply to a proposal, whose result the metadata shows. */
+    /** Ignores the response to an object store identity proposal, because the result arrives through the metadata. */
     private static final class UnreadReply implements Reply<AssignReplicasToDirsResponse> {
         @Override
         public void respond(AssignReplicasToDirsResponse response) {
@@ -83,7 +83,7 @@ public final class ReplicaTiers implements LeadershipListener, ReplicaListener {
 
         @Override
         public void reject(Rejection rejection) {
-            // The next attempt follows at its interval.
+            // The proposal is retried periodically.
         }
     }
 }

@@ -34,8 +34,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas of this broker on one shard (Kafka's ReplicaManager). It applies metadata changes, and writes the
- * appends of each turn. {@link ReplicaLogOpener} gives a replica its log, and {@link ReplicaRoles} its role.
+ * Manages the replicas on one shard of a broker, like Kafka's ReplicaManager. It has two jobs.
+ *
+ * <p>First, it keeps the local replicas consistent with the cluster metadata. {@link #apply} creates and deletes
+ * replicas, {@link ReplicaLogOpener} opens their logs, and {@link ReplicaRoles} makes them leaders or followers.
+ *
+ * <p>Second, it batches the work of each event loop iteration (a "turn" in the code). Request handlers only queue their
+ * appends. {@link #endTurn} writes the appends, advances high watermarks, completes waiting requests, and finally sends
+ * follower fetches and controller requests. For example, a follower's next fetch acknowledges the records that it has
+ * just received, so the fetch is sent only after those records are written.
+ *
+ * <p>Invariant: queued appends are written before a metadata change is applied, so a role change never overtakes an
+ * accepted append. All methods run on the shard's thread.
  */
 public final class Replicas implements PartitionLog.Listener, BrokerRegistrations {
 
@@ -48,8 +58,11 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final PartitionOwners owners;
     private final Map<Uuid, ReplicaTopic> byId = new LinkedHashMap<>();
     private final Map<String, ReplicaTopic> byName = new LinkedHashMap<>();
+    /** The replicas that have an open log. */
     private final Map<PartitionLog, Replica> byLog = new LinkedHashMap<>();
+    /** The replicas whose log or high watermark has changed, and whose waiting requests must be checked. */
     private final Set<Replica> moved = new LinkedHashSet<>();
+    /** A reusable copy of {@code moved}, because completing a request can change more logs. */
     private final List<Replica> waking = new ArrayList<>();
     private final Replication replication;
     private final DirectoryMoves moves;
@@ -57,11 +70,17 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     private final ReplicaRoles roles;
     private final ReplicaLogOpener opener;
     private final LogBacklog backlog;
+    /** The broker registrations in the last applied metadata. */
     private ClusterImage cluster = ClusterImage.EMPTY;
+    /** The storage section of the last applied metadata, which lists deleted topics. */
     private StorageImage storage = StorageImage.EMPTY;
+    /** Notified about corrupt logs. */
     private DamageListener repairs = DamageListener.NONE;
+    /** Notifies tiered storage when a log is configured or deleted. */
     private ReplicaListener tiers = ReplicaListener.NONE;
+    /** Set after the first metadata image, to distinguish new replicas from replicas that existed at startup. */
     private boolean started;
+    /** Set at shutdown. No replica is created or given a role afterwards. */
     private boolean stopped;
 
     public Replicas(int brokerId, LogDirectories directories, TopicConfigs configs, Clock clock,
@@ -91,7 +110,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         roles.listen(listener);
     }
 
-    /** Sets the listener for damage. */
+    /** Sets the listener for log corruption. */
     public void repairWith(DamageListener listener) {
         repairs = listener;
     }
@@ -100,17 +119,17 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         tiers = listener;
     }
 
-    /** Passes on the logs found on disk. The metadata assigns or deletes them. */
+    /** Accepts the logs found on disk, which {@link #start} matches against the metadata. */
     public void recovered(LogsRecovery recovery) {
         opener.recovered(recovery.found());
     }
 
-    /** The replica of a partition by topic name; null also while its creation waits in the {@link LogBacklog}. */
+    /** Finds a replica by topic name; null if there is none, or if it is still queued in the {@link LogBacklog}. */
     public @Nullable Replica find(String topic, int partition) {
         return findIn(byName.get(topic), partition);
     }
 
-    /** The same by topic id. */
+    /** Like {@link #find(String, int)}, but by topic id. */
     public @Nullable Replica find(Uuid topicId, int partition) {
         return findIn(byId.get(topicId), partition);
     }
@@ -144,7 +163,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     }
 
     /**
-     * Reports what the shard counts for all its replicas.
+     * Reports the shard-wide replication metrics.
      *
      * @param eachPartition whether to report the lag of each follower
      */
@@ -162,7 +181,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         return moves;
     }
 
-    /** Appends for the leaders among the replicas. */
+    /** The appender that all partition leaders on this shard use. */
     public LeaderAppender appender() {
         return appender;
     }
@@ -198,8 +217,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
     }
 
     /**
-     * Applies a metadata change. Appends of this turn are written first: otherwise a producer whose records are in the
-     * log could get NOT_LEADER_OR_FOLLOWER.
+     * Applies a metadata change. Queued appends are written first: otherwise a producer whose records are in the log
+     * could get NOT_LEADER_OR_FOLLOWER.
      */
     public void apply(MetadataImage image, MetadataDelta delta) {
         write();
@@ -286,7 +305,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         all().forEach(replica -> roles.end(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER));
     }
 
-    /** Writes the appends of this turn, then completes waiting requests and sends fetches. */
+    /** Ends an event loop iteration: writes the queued appends, completes waiting requests and sends fetches. */
     public void endTurn() {
         write();
         if (!stopped) {
@@ -325,7 +344,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         replication.following().onFlushed(log);
     }
 
-    /** Retention has deleted the oldest records of a log, or its remote part has changed. */
+    /** Called when retention has deleted a log's oldest records, or its segments in tiered storage have changed. */
     void onStartMoved(PartitionLog log) {
         markChanged(log);
         replication.following().onStartMoved(log);
@@ -362,7 +381,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
     }
 
-    /** Marks a log as changed. Requests that wait for it are checked at the end of the turn. */
+    /** Marks a log as changed, so that its waiting requests are checked at the end of the event loop iteration. */
     void markChanged(PartitionLog log) {
         Replica replica = byLog.get(log);
         if (replica != null) {
@@ -397,7 +416,8 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         Uuid formerDirectory = replica.assignedDirectory();
         replica.assignedTo(partition.directoryOf(brokerId));
         if (replica.log() != null && !formerDirectory.equals(replica.assignedDirectory())) {
-            // A snapshot can hide from a running broker that its replica was removed and added again.
+            // A broker that catches up from a metadata snapshot may not see that its replica was removed and added
+            // again.
             incomplete.onAssigned(replica);
         }
         appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId),
@@ -416,7 +436,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
     }
 
-    /** The replica has got its log. */
+    /** Registers and configures a replica's newly opened log. */
     void onOpened(Replica replica, PartitionLog log) {
         replica.opened(log);
         byLog.put(log, replica);
@@ -440,7 +460,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         if (replica.log() != null) {
             replica.log().updateConfig(configs.log(replica.topic()));
             tiers.onConfigured(replica);
-            // Without tiering, an elected replica no longer waits for the store.
+            // If tiering was disabled, an elected replica no longer needs to wait for the object store.
             roles.onAppendable(replica);
         }
         if (replica.leader() != null) {

@@ -14,7 +14,7 @@ import dev.seedlog.replica.throttle.ReplicationThrottle;
 import java.util.function.LongSupplier;
 
 /**
- * The connections between a shard's replicas and other brokers.
+ * The components and settings that a shard's replicas use to communicate with other brokers and the controller.
  *
  * @param lagNanos {@code replica.lag.time.max.ms}
  * @param listenerName {@code inter.broker.listener.name}
@@ -27,8 +27,8 @@ public record Replication(long lagNanos, String listenerName, IsrProposals propo
         ReplicaFetcherManager following, ReplicationThrottle sending) {
 
     /**
-     * The connections of a broker's shard. Partitions are only led or followed after the broker's registration was
-     * applied, so the metadata contains its epoch then, unless an administrator has unregistered it.
+     * Creates the components for one shard. A broker leads or follows partitions only after its registration has been
+     * applied, so its broker epoch is in the metadata by then, unless an administrator has unregistered the broker.
      *
      * @param controller takes the shard's requests to the controller
      * @param metrics counts what followers fetch

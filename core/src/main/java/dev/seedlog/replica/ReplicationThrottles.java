@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The replication throttles of a shard (KIP-73), with rates and throttled replicas from the metadata: one for leaders,
- * one for followers.
+ * Configures a shard's leader and follower replication throttles (KIP-73) from the rates and throttled replica lists in
+ * the metadata.
  *
- * <p>The configured rates apply to the node. Each shard gets a share in proportion to its partitions that are being
- * copied. So the last partitions to be copied get the whole rate.
+ * <p>The configured rates apply to the entire node. Each shard gets a fraction of the rate, proportional to the number
+ * of its throttled partitions that are still catching up. The last partitions to catch up can therefore use the full
+ * rate.
  */
 public final class ReplicationThrottles {
 

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the log directories of a shard each second, because other programs and deletions change their free space.
- * It passes a shortage on to the shard's leaders and fetchers.
+ * Measures the free space in a shard's log directories every second, because deletions and other programs can change
+ * it. Notifies the shard's leaders and fetchers when a directory is low on disk space.
  */
 public final class RoomChecks {
 
@@ -81,7 +81,7 @@ public final class RoomChecks {
         timer.startIn(INTERVAL_NANOS);
     }
 
-    /** Reports the reserves. A directory is short of room if it is for any shard. */
+    /** Reports the disk reserve metrics. A directory counts as low on disk space if any shard reports it as low. */
     public void report(MetricReport report) {
         for (DirectorySpace space : spaces()) {
             report.gauge(metric("LogDirectoryShortOfRoom", space), space.isShort() ? 1L : 0L, MetricValue.Merge.MAX);

@@ -1,12 +1,15 @@
 /**
- * The partitions of this broker. {@link dev.seedlog.replica.Replicas} applies metadata changes. {@code
- * ReplicaLogOpener} gives each {@link dev.seedlog.replica.Replica} its log, and {@code ReplicaRoles} makes it a leader
- * or a follower. Requests that wait for a partition end with its leader epoch.
- * {@code IncompleteReplicas} keeps a replica that has lost records from either role until the controller knows.
- * {@link dev.seedlog.replica.ReplicaRepairs} takes a replica with damage out of the ISR until it is whole.
+ * Manages the partition replicas that a broker hosts. Start with {@link dev.seedlog.replica.Replicas}, which applies
+ * metadata changes, and {@link dev.seedlog.replica.Replica}, which holds one replica's state. {@code ReplicaLogOpener}
+ * opens a replica's log, and {@code ReplicaRoles} makes the replica a leader or a follower. Requests that wait on a
+ * replica end when its role ends.
  *
- * <p>Packages below import each other in one direction: {@code served} &lt; {@code leader}, {@code follower} &lt; this
- * package &lt; {@code fetch}, which has the path of a fetch.
+ * <p>Two classes handle storage faults. {@code IncompleteReplicas} stops a replica that has lost records from leading
+ * or following until the controller knows about the loss. {@link dev.seedlog.replica.ReplicaRepairs} takes a corrupt
+ * replica out of the ISR until it is repaired.
+ *
+ * <p>Dependencies point one way: {@code fetch} uses this package, which uses {@code leader} and {@code follower}, which
+ * use {@code served}.
  */
 @NullMarked
 package dev.seedlog.replica;

@@ -6,18 +6,18 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.List;
 
 /**
- * The batches of one partition for a consumer whose position the broker keeps, as in a share group.
+ * The result of reading one partition for a consumer whose position is tracked by the broker, as in a share group.
  *
- * @param batches {@link LogRead#TOO_LARGE} with an error
- * @param aborted the aborted transactions in the batches, for a consumer with read_committed
+ * @param batches the batches that were read; {@link LogRead#TOO_LARGE} if there is an error
+ * @param aborted the aborted transactions in the batches, for a read_committed consumer
  */
 public record ConsumerRead(ErrorCode error, LogRead batches, List<AbortedTransaction> aborted) {
 
     /**
-     * The place and the size of a read.
+     * The start offset and size limits of a read.
      *
      * @param minOneBatch whether the first batch may exceed {@code maxBytes}
-     * @param heapBytes the records in memory that the response has already
+     * @param heapBytes the size of the heap-allocated records already in the response
      */
     public record Limits(long offset, int maxBytes, boolean minOneBatch, long heapBytes) {
     }

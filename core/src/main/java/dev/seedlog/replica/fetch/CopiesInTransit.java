@@ -5,17 +5,18 @@ import dev.seedlog.env.NodeTotal;
 import dev.seedlog.env.Shards;
 
 /**
- * Limits the records that shards have copied into the heap for the clients of other shards. A client is only charged
- * when all shards have read, and it may send hundreds of fetches in one turn.
+ * Limits the heap used by records that one shard has copied for a client connected to another shard. The client's
+ * memory budget is charged only after all shards have read, and a client can send hundreds of fetches in one event loop
+ * iteration, so these copies need a separate limit.
  *
- * <p>No fetch waits for more data while it has a copy. So the limit is reached only briefly, and a fetch that meets it
- * returns without such records.
+ * <p>A fetch never waits for more data while it holds a copy, so the limit is reached only briefly. A fetch that hits
+ * the limit omits the records that it would have had to copy.
  */
 public final class CopiesInTransit {
 
     private final Shards shards;
 
-    /** One shard's access to the node's total. */
+    /** Creates one shard's handle to the node-wide counter. */
     public CopiesInTransit(Shards shards) {
         this.shards = shards;
     }
@@ -33,7 +34,7 @@ public final class CopiesInTransit {
         change(-result.heapBytes());
     }
 
-    /** Counts copies that begin their way, or with a negative number end it. */
+    /** Adjusts the total: positive when copies are sent to another shard, negative when they are consumed. */
     public void change(long bytes) {
         if (bytes != 0) {
             shards.addTo(NodeTotal.COPIES, bytes);

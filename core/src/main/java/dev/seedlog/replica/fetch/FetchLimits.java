@@ -1,11 +1,11 @@
 package dev.seedlog.replica.fetch;
 
 /**
- * The size of a fetch's response, and the time that the client waits for it.
+ * The size and wait limits of a fetch request.
  *
- * @param maxBytes the size limit of all records; one larger batch is allowed
- * @param minBytes the response waits until it has so many bytes of records; at most {@code maxBytes}
- * @param maxWaitMs the limit of that wait
+ * @param maxBytes the size limit for all records; a single larger batch is allowed
+ * @param minBytes the number of record bytes to wait for; at most {@code maxBytes}
+ * @param maxWaitMs the maximum time to wait for {@code minBytes}
  */
 public record FetchLimits(int maxBytes, int minBytes, int maxWaitMs) {
 

@@ -1,16 +1,17 @@
 package dev.seedlog.replica.fetch;
 
 /**
- * The order in which partitions get the room of a response.
+ * The order in which partitions fill a size-limited fetch response.
  *
- * <p>A follower that catches up joins the ISRs one by one. In a plain rotation, each produce to those partitions would
- * wait until all others have had a turn: a gigabyte for 1,000 partitions. So every second fetch of a follower prefers
- * them. The other fetches do not, because a large batch of the backlog is only sent when it comes first.
+ * <p>A follower that is catching up rejoins the ISR of one partition after another. With plain round-robin order, each
+ * write to an in-sync partition would wait until every lagging partition had been served, which is a gigabyte for 1,000
+ * partitions. Every second follower fetch therefore serves the in-sync partitions first. The other fetches use
+ * round-robin order, because a lagging partition's oversized batch is sent only if it comes first in the response.
  */
 public enum FetchOrder {
     /** The partition that has waited longest for records comes first (KIP-227). */
     ROTATION,
-    /** The partitions whose ISR has the follower come before the others. Both kinds rotate. */
+    /** Partitions for which the follower is in the ISR come first. Each of the two groups is served round-robin. */
     IN_SYNC_FIRST;
 
     int compare(FetchedPartition one, FetchedPartition other) {

@@ -9,11 +9,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fetch session (KIP-227): a request contains the partitions whose position changed, a response those with new data.
- * A fetch without a session has a temporary one.
+ * An incremental fetch session (KIP-227). Requests list only the partitions whose fetch position has changed, and
+ * responses list only the partitions with new data. A sessionless fetch uses a temporary session.
  *
- * <p>The session lives on the shard of its client, and knows all positions. Each shard watches its own partitions in a
- * {@link SessionPart}. The session tells other shards only what has changed, as the client does ({@link RemotePart}).
+ * <p>The session lives on the shard that serves the client's connection, and holds the fetch positions of all
+ * partitions. Each shard watches the partitions that it owns in a {@link SessionPart}. Messages to the other shards are
+ * incremental too: a {@link RemotePart} sends only what has changed.
  */
 public final class FetchSession {
 
@@ -28,7 +29,7 @@ public final class FetchSession {
     private final boolean ofFollower;
     private final long createdNanos;
     private final SessionPart part = new SessionPart();
-    /** The parts of other shards, by shard. */
+    /** The proxies for this session's state on other shards, by shard number. */
     private final SortedMap<Integer, RemotePart> remotes = new TreeMap<>();
     private int remotePartitions;
     private int id = NOT_KEPT;
@@ -111,7 +112,7 @@ public final class FetchSession {
         return (long) PARTITION_BYTES * Math.min(size(), part.activeCount() + remotePartitions);
     }
 
-    /** Whether one other shard has had all partitions. */
+    /** Whether all partitions belong to a single other shard, and no third shard has been involved. */
     public boolean isOfOneOtherShard() {
         return remotes.size() == 1 && remotePartitions == size();
     }
@@ -173,7 +174,7 @@ public final class FetchSession {
         acls = newAcls;
     }
 
-    /** Passes the active partitions of other shards to their parts, and returns all such parts. */
+    /** Hands each active partition that another shard owns to that shard's proxy, and returns all proxies. */
     Collection<RemotePart> distribute(OtherShards shards) {
         for (SessionPartition partition : part.active()) {
             RemotePart remote = remoteOf(partition, shards);
@@ -185,7 +186,10 @@ public final class FetchSession {
         return remotes.values();
     }
 
-    /** An unknown topic id belongs to this shard until the metadata has it. After that, the owner never changes. */
+    /**
+     * Finds the proxy for the owning shard; null for this shard. An unknown topic id is handled here until it appears
+     * in the metadata. After that, the owner never changes.
+     */
     private @Nullable RemotePart remoteOf(SessionPartition partition, OtherShards shards) {
         int owner = partition.isElsewhere() ? OtherShards.HERE : shards.ownerOf(partition.target());
         if (owner != OtherShards.HERE) {
@@ -196,8 +200,8 @@ public final class FetchSession {
     }
 
     /**
-     * Records what a response contained. A partition with records moves to the end of the order, so that none starves.
-     * A partition of another shard becomes active, so that the next fetch tells its owner.
+     * Records what a response contained. A partition that returned records moves to the end of the read order, to
+     * prevent starvation. A partition on another shard becomes active, so that the next fetch updates that shard.
      */
     void recordResponse(FetchedPartition found) {
         SessionPartition partition = found.requested();

@@ -27,10 +27,10 @@ import java.util.Map;
 /**
  * The fetch sessions of a shard (KIP-227; Kafka's FetchSessionCache). The number of sessions is limited. When all slots
  * are used, a new session evicts one that was not used for two minutes. A follower's session also evicts a consumer's,
- * and a larger session evicts a smaller one that is old enough. Sessions are charged to the memory budget, and
- * removed when they were not used for {@code connections.max.idle.ms}.
+ * and a larger session evicts a smaller one that is old enough. Sessions are charged to the memory budget, and removed
+ * when they were not used for {@code connections.max.idle.ms}.
  *
- * <p>A session belongs to the user that created it. For all others, it does not exist.
+ * <p>A session belongs to the user that created it. Other users get the same error as for an unknown session.
  */
 public final class FetchSessions {
 
@@ -54,7 +54,7 @@ public final class FetchSessions {
     private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
 
     /**
-     * Creates the cache of a shard, without sessions. The session id modulo the number of shards is the shard.
+     * Creates an empty cache. A session id modulo the number of shards identifies the shard that holds the session.
      *
      * @param slots this shard's part of {@code max.incremental.fetch.session.cache.slots}
      * @param idleTimeoutMs the time after which an unused session is removed; -1 for never

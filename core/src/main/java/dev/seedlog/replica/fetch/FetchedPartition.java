@@ -58,7 +58,7 @@ public final class FetchedPartition {
         return requested;
     }
 
-    /** Connects a result of another shard with this shard's session. */
+    /** Links a result from another shard to the partition's entry in this shard's session. */
     void requestedAs(SessionPartition newRequested) {
         requested = newRequested;
     }
@@ -142,7 +142,7 @@ public final class FetchedPartition {
         aborted = newAborted;
     }
 
-    /** Tells a follower that the records may have gaps below this offset, and no others. */
+    /** Tells a follower that offset gaps are legitimate below this offset, and nowhere else. */
     void allowGapsBelow(long offset) {
         gapsBelow = offset;
     }
@@ -176,25 +176,25 @@ public final class FetchedPartition {
         return requireServed().log().tiers().isOnlyRemote(requested.wanted().fetchOffset());
     }
 
-    /** Replaces the time that a fetch waits at least, if the records are not in memory. */
+    /** Overrides the minimum time that the fetch waits if the records are not in memory. */
     void waitIfCold(int minWaitMs) {
         coldWaitMs = minWaitMs;
     }
 
-    /** The time that a fetch waits at least; 0 unless the records are on their way from a disk or an object store. */
+    /** The minimum time that the fetch waits; 0 unless the records are being loaded from disk or the object store. */
     int coldWaitMs() {
         return read != null && read.cold() ? coldWaitMs : 0;
     }
 
-    /** Whether no records were found or are being prefetched. */
+    /** Whether the read succeeded but found nothing new: no records, no pending prefetch and no new offsets. */
     boolean isEmpty() {
         return error == ErrorCode.NONE && diverging == null && read != null && read.sizeBytes() == 0 && !read.cold()
                 && !hasNewOffsets();
     }
 
     /**
-     * Whether the response must not wait for more data. This is the case for a reader that lags by at least a segment,
-     * because that segment does not grow, and if the next batch does not fit into the response.
+     * Whether the response should be sent without waiting for more data. For example, waiting is pointless if the
+     * client is reading a closed segment, or if the next batch does not fit in the response.
      */
     boolean isUrgent() {
         return mustBeInResponse() || read != null && !read.mayGrow() || hasNewOffsets();
@@ -238,13 +238,13 @@ public final class FetchedPartition {
         return read == null ? null : read.region();
     }
 
-    /** The result as it is, which takes over the records. */
+    /** Converts the result. Ownership of the records passes to the returned value. */
     ConsumerRead toRead() {
         return new ConsumerRead(error, requireNonNullElse(read, LogRead.TOO_LARGE),
                 requireNonNullElse(aborted, List.of()));
     }
 
-    /** The partition in the response, which takes over the records. */
+    /** Builds the partition's entry in the response. Ownership of the records passes to the response. */
     public FetchResponse.PartitionData toData() {
         var data = FetchResponse.PartitionData.builder().partitionIndex(target().partition()).errorCode(error.code())
                 .records(records() == null ? Payload.EMPTY : Payload.of(records())).highWatermark(highWatermark)

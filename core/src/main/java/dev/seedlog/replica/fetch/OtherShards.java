@@ -3,7 +3,7 @@ package dev.seedlog.replica.fetch;
 import dev.seedlog.request.Principal;
 import java.util.function.Consumer;
 
-/** The other shards of this node. They own some of the partitions that clients of this shard fetch. */
+/** Forwards reads to the node's other shards, when a client on this shard fetches partitions that they own. */
 public interface OtherShards {
 
     /** A node with one shard. */
@@ -24,9 +24,10 @@ public interface OtherShards {
     }
 
     /**
-     * Lets another shard read its partitions.
+     * Asks another shard to read its partitions.
      *
-     * @param onResult called with a first result at once, and with newer ones while {@link ShardFetchResult#hasMore}
+     * @param onResult called with an initial result without waiting for data, and with newer results while
+     *     {@link ShardFetchResult#hasMore}
      * @return the id for {@link #cancel}
      */
     default long fetch(int shard, ShardFetchRequest request, Consumer<ShardFetchResult> onResult) {
@@ -37,15 +38,15 @@ public interface OtherShards {
     default void cancel(int shard, long id) {
     }
 
-    /** The records of a result were dropped, or are charged to their client from now on. */
+    /** Called when a result's records have been dropped or charged to the client's memory budget. */
     default void onConsumed(ShardFetchResult result) {
     }
 
-    /** Removes another shard's part of a session of this one. */
+    /** Removes the state that another shard keeps for one of this shard's sessions. */
     default void endPart(int shard, int sessionId) {
     }
 
-    /** Removes a session of another shard, if it belongs to the principal that starts a new one here. */
+    /** Removes a session on another shard, if it belongs to the principal that is starting a new session here. */
     default void endSession(int sessionId, Principal principal) {
     }
 }

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the partitions of this shard, for fetches that arrive here or at other shards. */
 public final class PartitionReader {
 
-    /** The limit for the records from an object store in one read. Unlike local ones, they take memory. */
+    /** The maximum size of one read from the object store. Unlike local records, these records use heap memory. */
     private static final long MAX_REMOTE_BYTES = 8 * 1024 * 1024;
-    /** The limit for local records that one read copies, because responses hold too many files. */
+    /** The maximum size of one local read that is copied to the heap because responses hold too many open files. */
     private static final long MAX_COPIED_BYTES = 1024 * 1024;
 
     private final PartitionLookup lookup;
@@ -60,7 +60,7 @@ public final class PartitionReader {
         delayed.report(report);
     }
 
-    /** A fetch of this shard's client has waited for max_wait_ms. */
+    /** Counts a fetch whose max_wait_ms has expired. */
     void expired(FetchReader reader) {
         delayed.expired(reader);
     }
@@ -173,7 +173,8 @@ public final class PartitionReader {
             } else if (reader.brokerEpoch() >= 0 && !isElectable(reader, replica)) {
                 checkEmptyLog(found, served, wanted);
             }
-            // After a truncation, a consumer must get the error from the leader. A follower would send it back.
+            // After a truncation, the leader must return the error itself. A follower would only redirect the consumer
+            // back.
             if (leader != null && found.isReadable()) {
                 found.prefer(selector.select(leader, reader, wanted.fetchOffset()));
             }
@@ -181,7 +182,10 @@ public final class PartitionReader {
         return found;
     }
 
-    /** The controller may have added the follower to the ISR before this broker's metadata shows that. */
+    /**
+     * Whether a follower could be elected. The controller may have added it to the ISR before this broker's metadata
+     * reflects the change.
+     */
     private static boolean isElectable(FetchReader follower, Replica replica) {
         return replica.metadata().mayBeElected(follower.brokerId())
                 || replica.requireLeader().isInMaximalIsr(follower.brokerId());
@@ -195,7 +199,8 @@ public final class PartitionReader {
         }
         TieredLog tiers = log.tiers();
         if (tiers.isOnlyRemote(wanted.fetchOffset()) && (reader.isFollower() || !tiers.isStartKnown())) {
-            // A follower empties its log, whatever that has. A consumer gets no records before the manifest is known.
+            // No check is needed: a follower will discard its entire log, and a consumer gets no records until the
+            // manifest is loaded.
             return;
         }
         EpochEnd end = reader.isFollower() ? log.endOffsetFor(wanted.lastFetchedEpoch())
@@ -208,8 +213,8 @@ public final class PartitionReader {
     }
 
     /**
-     * Truncates a follower whose last batch has a later leader epoch than the record has here. No checksum covers the
-     * epoch of a batch, and after a crash nothing else may show that it is damaged.
+     * Makes a follower truncate if its last batch has a higher leader epoch than the same offset has on the leader. The
+     * batch checksum does not cover the epoch, so after a crash this may be the only sign of corruption.
      */
     private static void checkLastEpoch(FetchedPartition found, PartitionLog log, FetchRequest.FetchPartition wanted) {
         int epoch = wanted.fetchOffset() > wanted.logStartOffset() ? log.certainEpochOf(wanted.fetchOffset() - 1) : -1;
@@ -220,11 +225,12 @@ public final class PartitionReader {
     }
 
     /**
-     * Truncates a follower that ends at this log's start offset: its older records may differ, and their epochs are no
-     * longer known. With tiered storage the manifest knows them, and the follower needs it to start again.
+     * Makes a follower truncate if its log ends at the leader's log start offset. The follower's older records may have
+     * diverged, and the leader no longer has the epochs to check them. With tiered storage, the manifest has the
+     * epochs, and the follower needs the manifest to restart its log.
      *
-     * @param isElectable whether the follower is in the ISR or the ELR. Its records are committed then, so it keeps
-     *     them if the store does not know their epoch: it could be elected with the shorter log
+     * @param isElectable whether the follower is in the ISR or the ELR. Such a follower's records are committed. It
+     *     keeps them if the object store does not know their epoch, because it could be elected with the truncated log
      */
     private static void checkDeletedRecords(FetchedPartition found, PartitionLog log,
             FetchRequest.FetchPartition wanted, boolean isElectable) {
@@ -243,8 +249,9 @@ public final class PartitionReader {
     }
 
     /**
-     * Sends an empty follower back to this log's start. It has no epoch to compare, and its start may come from a
-     * history that an unclean election has dropped. As a leader, it would delete the earlier records of this history.
+     * Resets an empty follower to the leader's log start offset. The follower has no epoch to compare, and its own log
+     * start offset may come from a log that an unclean election discarded. If it became the leader, it would delete the
+     * valid records below that offset.
      */
     private static void checkEmptyLog(FetchedPartition found, ServedPartition leader,
             FetchRequest.FetchPartition wanted) {
@@ -410,8 +417,8 @@ public final class PartitionReader {
     }
 
     /**
-     * Whether the partition becomes idle in the session: the reader has everything, and its leader does not need its
-     * offsets.
+     * Whether the session can skip this partition until it changes: the client has read everything, and the leader does
+     * not need the client's offsets.
      */
     boolean canBeIdle(FetchReader reader, FetchedPartition partition) {
         if (!partition.isEmpty() || !(partition.served() instanceof PartitionLeader leader)) {
@@ -435,7 +442,7 @@ public final class PartitionReader {
         }
     }
 
-    /** Counts the records of a response, also those that other shards have read. Their topic may be deleted by now. */
+    /** Counts a response's records, including records read by other shards. The topic may have been deleted since. */
     void countSent(FetchReader reader, List<FetchedPartition> response) {
         TopicMeter meter = reader.isFollower() ? TopicMeter.REPLICATION_BYTES_OUT : TopicMeter.BYTES_OUT;
         for (int i = 0; i < response.size(); i++) {

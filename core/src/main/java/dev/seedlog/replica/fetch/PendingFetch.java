@@ -11,24 +11,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fetch from its request to its response.
+ * Processes one Fetch request, including the wait for new data (like Kafka's DelayedFetch). The partitions may belong
+ * to several shards, so this class also gathers and merges the shards' results.
+ *
  * <ol>
- * <li>The {@link FetchSession} returns the partitions to read: those in the request, and those of earlier requests that
- * may have changed.
- * <li>Each shard reads its partitions: this one with {@link PartitionReader}, others as a {@link RemoteFetch}. Leaders
- * record a follower's offsets before they read.
- * <li>The fetch is complete when all shards have read and there are min_bytes of records, or when a partition has an
- * error or another urgent result. Otherwise it waits. When a partition changes, its shard reads again.
- * <li>After max_wait_ms, the fetch completes with the records so far.
- * <li>The records are limited to max_bytes, in the {@link FetchOrder}. The first batch is always returned whole, so
- * that a client with a small limit can continue.
+ *   <li>The {@link FetchSession} selects the partitions to read: the partitions in the request, and any partitions from
+ *       earlier requests that may have changed.
+ *   <li>Each shard reads the partitions that it owns. This shard uses {@link PartitionReader}, and reaches each other
+ *       shard through a {@link RemoteFetch}. A leader records a follower's offsets before reading.
+ *   <li>Once all shards have read, the fetch completes if there are min_bytes of records, or if a partition has an
+ *       error or another urgent result. Otherwise the fetch waits, and a shard reads again when one of its partitions
+ *       changes.
+ *   <li>After max_wait_ms, the fetch completes with whatever records are available.
+ *   <li>The records are limited to max_bytes, in {@link FetchOrder}. The first batch is always returned in full, so
+ *       that a client with a small limit can make progress.
  * </ol>
  *
- * <p>Each read of a partition takes a current grant. A later request may add partitions to the session while this one
- * waits, and the ACLs may change.
+ * <p>Authorization is checked on every read, because the ACLs may change and a later request may add partitions to the
+ * session while this fetch waits.
  *
- * <p>Records that are not in memory are prefetched by another thread. A fetch with fewer than min_bytes waits for the
- * disk for at least {@link #COLD_WAIT_MS}, and for an object store for at least {@code remote.fetch.max.wait.ms}.
+ * <p>Records that are not in memory are prefetched by another thread. A fetch with fewer than min_bytes waits at least
+ * {@link #COLD_WAIT_MS} for the disk, and at least {@code remote.fetch.max.wait.ms} for the object store.
  */
 public final class PendingFetch implements Waiter {
 
@@ -45,10 +48,14 @@ public final class PendingFetch implements Waiter {
     private final FetchOrder order;
     private final Receiver receiver;
     private final List<RemoteFetch> others = new ArrayList<>();
+    /** The timeout; null until the fetch starts to wait. */
     private @Nullable Timer wait;
+    /** Schedules reads when partitions change. Created together with {@code wait}. */
     @LateInit
     private Rereads rereads;
+    /** Set during a repeated read, to prevent reentrant reads. */
     private boolean reading;
+    /** Set once the fetch has completed or been abandoned. */
     private boolean done;
 
     /** Receives the result of a fetch. */
@@ -58,11 +65,11 @@ public final class PendingFetch implements Waiter {
          * The fetch is complete.
          *
          * @param found the partitions of the response, in order, with their records
-         * @param otherShardsNanos the time that other shards have read
+         * @param otherShardsNanos the time that other shards spent reading
          */
         void onComplete(List<FetchedPartition> found, long otherShardsNanos);
 
-        /** The fetch has met an unexpected exception after its first turn. The receiver abandons it. */
+        /** Called when a resumed fetch throws an unexpected exception. The receiver must abandon the fetch. */
         void onFailure(Throwable cause);
     }
 
@@ -178,7 +185,7 @@ public final class PendingFetch implements Waiter {
         }
     }
 
-    /** Reads again in a later turn. */
+    /** Reads again after a partition change, a result from another shard, or the timeout. */
     private void resume(boolean hasExpired) {
         try {
             if (hasExpired) {
@@ -275,7 +282,7 @@ public final class PendingFetch implements Waiter {
         }
     }
 
-    /** Takes the results of the other shards, without the partitions that have left the session meanwhile. */
+    /** Merges the results of all shards, omitting partitions that have since left the session. */
     private List<FetchedPartition> inOrder(ShardFetchResult own) {
         List<FetchedPartition> found = new ArrayList<>(own.partitions());
         for (RemoteFetch other : others) {

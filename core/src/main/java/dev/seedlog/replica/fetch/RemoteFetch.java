@@ -5,11 +5,14 @@ import static java.util.Objects.requireNonNull;
 import dev.seedlog.replica.fetch.ShardFetchResult.Outlook;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link ShardFetch} of another shard, as the session's shard sees it. It owns the newest result. */
+/**
+ * A local proxy for a {@link ShardFetch} that runs on another shard. It holds the latest result, and releases the
+ * records of superseded results. It is unrelated to tiered storage.
+ */
 final class RemoteFetch {
 
     private enum State {
-        /** A fetch waits for results, and a later one may take over. */
+        /** A fetch is waiting for results. The session's next fetch may reuse this object. */
         OPEN,
         /** A fetch waits for results, but the session has changed or ended since. */
         RETIRED,
@@ -59,12 +62,12 @@ final class RemoteFetch {
         return requireNonNull(newest);
     }
 
-    /** The time that the other shard has read for the present fetch. */
+    /** The time that the other shard has spent reading for the current fetch. */
     long workNanos() {
         return workNanos;
     }
 
-    /** Ends the wait of the present fetch. The caller takes over the records of the result. */
+    /** Ends the current fetch's wait. Ownership of the result's records passes to the caller. */
     ShardFetchResult finish() {
         ShardFetchResult result = newest == null ? ShardFetchResult.IDLE : newest;
         if (state != State.RETIRED && newest != null && result.outlook() == Outlook.IDLE) {
@@ -81,7 +84,7 @@ final class RemoteFetch {
         return result;
     }
 
-    /** Serves the next fetch of the session, if this one is parked and has the same limits. */
+    /** Reuses this object for the session's next fetch, if it is parked and the limits are unchanged. */
     boolean tryResume(FetchLimits nextLimits, Runnable nextListener) {
         if (state != State.PARKED || !nextLimits.equals(limits)) {
             return false;
@@ -92,7 +95,7 @@ final class RemoteFetch {
         return true;
     }
 
-    /** Serves no further fetch. */
+    /** Prevents reuse by later fetches. */
     void retire() {
         if (state == State.PARKED) {
             state = State.CLOSED;

@@ -6,15 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link SessionPart} of another shard, as the session's shard sees it.
+ * A local proxy for a session's {@link SessionPart} on another shard. It collects the changes to send to that shard.
  *
- * <p>A shard whose partitions are all idle has nothing to say until one changes. Its {@link ShardFetch} then stays open
- * after the response, and the next fetch of the session takes it over without a message. So a consumer of six shards
- * wakes only those with new records.
+ * <p>If all of a shard's partitions are idle, the shard has nothing to report until a partition changes. Its
+ * {@link ShardFetch} then stays open after the response, and the session's next fetch reuses it without sending a
+ * message. A consumer that reads from six shards therefore wakes only the shards that have new records.
  */
 final class RemotePart {
 
-    /** A leader measures lag from the last fetch that its shard has seen. That is at most this part of a wait old. */
+    /**
+     * A leader measures lag from the last fetch that its shard has seen, so a follower's fetch is always forwarded once
+     * max_wait_ms divided by this value has passed.
+     */
     private static final int FOLLOWER_SILENCE_PART = 4;
 
     private final FetchSession session;
@@ -40,7 +43,7 @@ final class RemotePart {
         forgotten.add(target);
     }
 
-    /** Lets the shard read for a new fetch. {@code onResult} is called in a later turn, for each result. */
+    /** Asks the shard to read for a new fetch. {@code onResult} is called asynchronously for each result. */
     RemoteFetch fetch(FetchReader reader, FetchLimits limits, Runnable onResult) {
         boolean isDue = reader.isFollower()
                 && session.lastFetchNanos() - sentNanos >= Nanos.ofMillis(limits.maxWaitMs()) / FOLLOWER_SILENCE_PART;

@@ -5,9 +5,9 @@ import dev.seedlog.env.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a waiting fetch read again when one of its partitions has changed. After the first few changes, all changes of a
- * turn share one read. Each read covers all partitions, so the work would otherwise grow with the square of their
- * number.
+ * Schedules another read for a waiting fetch when one of its partitions changes. After the first few changes, all
+ * changes in an event loop iteration are coalesced into one read. Each read covers all partitions, so the work would
+ * otherwise be quadratic in the number of partitions.
  */
 final class Rereads {
     /** Most fetches are complete after an append and the advance of the high watermark. */
@@ -24,7 +24,7 @@ final class Rereads {
         this.read = read;
     }
 
-    /** Reads at once, or in the next turn. */
+    /** Reads immediately, or in the next event loop iteration. */
     void request() {
         if (immediateReads < IMMEDIATE_READS) {
             immediateReads++;

@@ -14,12 +14,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of a fetch session on one shard.
+ * Tracks which partitions of a fetch session need to be read on one shard.
  *
- * <p>A partition is <i>idle</i> if the client has everything in it. No fetch reads it until it changes, or until the
- * client names it again. So the cost of a fetch depends on the changes, not on the number of partitions.
+ * <p>A partition is <i>idle</i> if the client has read everything in it, and <i>active</i> otherwise. Fetches skip an
+ * idle partition until it changes or the client lists it again. The cost of a fetch therefore depends on the number of
+ * changes, not on the number of partitions.
  *
- * <p>Invariant: each partition is active, or watched for changes, or {@linkplain RemotePart left to another shard}.
+ * <p>Invariant: each partition is active, watched for changes, or {@linkplain RemotePart delegated to another shard}.
  */
 public final class SessionPart implements FollowerLiveness {
 
@@ -65,7 +66,7 @@ public final class SessionPart implements FollowerLiveness {
         return partitions.get(target);
     }
 
-    /** Whether a partition was not removed while a fetch waited. */
+    /** Whether a partition is still in the session. It may have been removed while a fetch was waiting. */
     boolean contains(SessionPartition partition) {
         return partitions.get(partition.target()) == partition;
     }
@@ -158,8 +159,8 @@ public final class SessionPart implements FollowerLiveness {
     }
 
     /**
-     * Notifies the waiting fetches. One that completes here removes itself from the list. Its response may close the
-     * connection, which removes further ones.
+     * Notifies the waiting fetches. A fetch that completes removes itself from the list. Its response may also close
+     * the connection, which removes other fetches.
      */
     void onMoved(ServedPartition partition) {
         for (int i = waiting.size() - 1; i >= 0; i--) {

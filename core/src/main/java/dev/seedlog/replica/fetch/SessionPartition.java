@@ -28,7 +28,7 @@ public final class SessionPartition {
     /** Null while the partition is not watched. */
     private @Nullable Watch watch;
 
-    /** The state of a partition that its owner needs from the session's shard. */
+    /** The partition state that the session's shard sends to the partition's owning shard. */
     public record Position(FetchTarget target, FetchRequest.FetchPartition wanted, long sentHighWatermark,
             long sentLogStartOffset, long place) {
     }
@@ -133,7 +133,10 @@ public final class SessionPartition {
         part.wake(this);
     }
 
-    /** Watches for one change. A partition may keep a watch that has ended, so that has no reference to the fetch. */
+    /**
+     * Watches for a single change. A finished watch may stay in the partition's wait list, so it drops its reference to
+     * the session.
+     */
     private static final class Watch implements Waiter {
         private @Nullable SessionPartition watched;
 

@@ -11,8 +11,9 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.function.Consumer;
 
 /**
- * This shard's part of a fetch whose client is connected to another shard. It sends a first result at once. Until there
- * is enough data, it sends another one whenever a partition changes. Each result has all active partitions.
+ * Reads this shard's partitions for a client that is connected to another shard. An initial result is sent immediately,
+ * and a new result follows whenever a partition changes, until there is enough data. Each result contains all active
+ * partitions.
  */
 public final class ShardFetch implements Waiter {
 
@@ -27,7 +28,7 @@ public final class ShardFetch implements Waiter {
     private final RequestFailures failures;
     private final Consumer<ShardFetchResult> onResult;
     private final Rereads rereads;
-    /** The outlook of the last result. */
+    /** Whether more results may follow the last result sent. */
     private Outlook outlook = Outlook.GROWING;
     private boolean reading;
 
@@ -57,7 +58,7 @@ public final class ShardFetch implements Waiter {
         send(first, watch(first, limits.maxWaitMs() > 0 || first.coldWaitMs() > 0), time);
     }
 
-    /** Sends no further results. */
+    /** Stops sending results. */
     public void cancel() {
         outlook = Outlook.FINAL;
         rereads.stop();

@@ -6,13 +6,13 @@ import java.util.List;
 /** The partitions that one shard has read, in the {@link FetchOrder}. The receiver releases the records. */
 public final class ShardFetchResult {
 
-    /** The results that another shard may send after this one. */
+    /** Indicates whether the shard may send more results for the same fetch. */
     enum Outlook {
-        /** None: this one completes the fetch. */
+        /** No more results follow. */
         FINAL,
-        /** One with more records. */
+        /** A result with more records may follow. */
         GROWING,
-        /** One as soon as a partition changes. Until then, all are idle. */
+        /** All partitions are idle. A result follows as soon as a partition changes. */
         IDLE
     }
 
@@ -72,7 +72,7 @@ public final class ShardFetchResult {
         return urgent || sizeBytes >= minBytes;
     }
 
-    /** The time that the shard has read, if its client is connected to another one. */
+    /** The time spent reading, if the client is connected to another shard. */
     long workNanos() {
         return workNanos;
     }

@@ -1,6 +1,6 @@
 /**
- * The fetch path of consumers and followers, for one or several shards. Begin with {@link
- * dev.seedlog.replica.fetch.PendingFetch}.
+ * Serves Fetch requests from consumers and followers, across one or more shards. Start with
+ * {@link dev.seedlog.replica.fetch.PendingFetch}.
  */
 @NullMarked
 package dev.seedlog.replica.fetch;

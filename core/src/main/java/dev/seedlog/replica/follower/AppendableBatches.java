@@ -9,22 +9,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The prefix of a fetch response that a follower may append.
  *
- * <p>The checksum of a batch covers neither its base offset nor its leader epoch. The leader checks both for the first
- * batch only, and sends the rest of the file region unread. So the follower accepts a later batch only if it plainly
- * continues the one before. Otherwise the prefix ends, and the doubtful batch is the first one of the next fetch.
+ * <p>A batch's checksum covers neither its base offset nor its leader epoch. The leader checks both fields only for the
+ * first batch, and sends the rest of the file region without reading it. The follower therefore accepts a later batch
+ * only if it clearly continues the previous batch. Otherwise the prefix ends, and the suspect batch comes first in the
+ * next fetch, where the leader checks it.
  *
  * <table>
- * <caption>The first row that applies decides on a batch</caption>
- * <tr><th>the batch</th><th>as the first one</th><th>as a later one</th></tr>
- * <tr><td>has a later epoch than the followed one</td><td>ends the prefix</td><td>ends the prefix</td></tr>
- * <tr><td>has another epoch than the one before</td><td></td><td>ends the prefix</td></tr>
- * <tr><td>is damaged, or overlaps the one before</td><td>rejects the response</td><td>rejects the response</td></tr>
- * <tr><td>follows a gap without a reason</td><td>rejects the response</td><td>ends the prefix</td></tr>
+ * <caption>The first matching row applies to each batch</caption>
+ * <tr><th>the batch</th><th>if it is first</th><th>if it is not first</th></tr>
+ * <tr><td>has a later epoch than the follower</td><td>ends the prefix</td><td>ends the prefix</td></tr>
+ * <tr><td>has a different epoch from the previous batch</td><td></td><td>ends the prefix</td></tr>
+ * <tr><td>is corrupt, or overlaps its predecessor</td><td>rejects the response</td><td>rejects the response</td></tr>
+ * <tr><td>follows an unexpected offset gap</td><td>rejects the response</td><td>ends the prefix</td></tr>
  * <tr><td>otherwise</td><td>is accepted</td><td>is accepted</td></tr>
  * </table>
  *
  * <p>For example, a flipped bit turns the base offsets 10, 12, 14 into 10, 12, 30. The follower appends two batches and
- * fetches at 14. The leader then reads that header, and finds its damage.
+ * fetches at 14. The leader then reads that header, and detects the corruption.
  *
  * @param lengthBytes the size of the accepted batches; 0 if there is none
  * @param gapsBelow the end of the last gap before an accepted batch; 0 if there is none
@@ -38,8 +39,8 @@ record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String probl
     /**
      * Checks the records of a response. The first batch may begin before the fetch offset.
      *
-     * @param leaderGapsBelow the offset below which the leader's log has gaps for a reason
-     * @param cursor any cursor; the caller lends it to save an allocation
+     * @param leaderGapsBelow the offset below which the leader's log may have legitimate offset gaps
+     * @param cursor a scratch cursor, which the caller may reuse to avoid an allocation
      */
     static AppendableBatches check(BufferSlice records, long fetchOffset, int leaderEpoch, long leaderGapsBelow,
             BatchCursor cursor) {
@@ -51,7 +52,7 @@ record AppendableBatches(int lengthBytes, long gapsBelow, @Nullable String probl
         for (; step == BatchCursor.Step.BATCH; step = cursor.next()) {
             RecordBatch batch = cursor.batch();
             boolean isFirst = lengthBytes == 0;
-            // With a later epoch, the leader has been replaced and follows another broker already.
+            // A later epoch means that the leader has been replaced and is already following another broker.
             if (batch.partitionLeaderEpoch() > leaderEpoch || !isFirst && batch.partitionLeaderEpoch() != epoch) {
                 break;
             }

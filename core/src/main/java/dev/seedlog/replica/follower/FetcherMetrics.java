@@ -24,8 +24,8 @@ public final class FetcherMetrics {
     /**
      * Reports the replicas of a shard.
      *
-     * @param maxLag the largest number of records that a replica lacks
-     * @param failed the number of replicas that have stopped to copy because of an error
+     * @param maxLag the largest number of records by which a replica lags
+     * @param failed the number of replicas that have stopped copying because of an error
      */
     public static void report(MetricReport report, String type, String clientId, long maxLag, long failed) {
         report.gauge(MetricName.of(SERVER, type, "MaxLag", CLIENT_ID, clientId), maxLag,
@@ -36,7 +36,7 @@ public final class FetcherMetrics {
     /**
      * Reports the fetches from one leader.
      *
-     * @param fetcher the name of Kafka's thread for them
+     * @param fetcher the name that Kafka would give the fetcher thread
      */
     static void reportLeader(MetricReport report, String fetcher, HostPort leader, Meter requests, Meter bytes) {
         String[] tags = {CLIENT_ID, fetcher, "brokerHost", leader.host(), "brokerPort", String.valueOf(leader.port())};
@@ -44,7 +44,7 @@ public final class FetcherMetrics {
         report.add(MetricName.of(SERVER, "FetcherStats", "BytesPerSec", tags), bytes);
     }
 
-    /** Reports the number of records that each replica of a fetcher lacks. */
+    /** Reports the lag, in records, of each of a fetcher's partitions. */
     static void reportLags(MetricReport report, String fetcher, Collection<FollowedPartition> partitions) {
         MetricTable lags = report.table(LAGS);
         for (FollowedPartition each : partitions) {

@@ -19,23 +19,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A partition that this broker follows, in one leader epoch. It appends what the leader sends and truncates what
- * diverges.
+ * Replicates one partition from its leader for one leader epoch. It appends the fetched batches, and truncates the
+ * local log where it diverges from the leader's log.
  *
- * <p>A fetch is also an acknowledgement: the leader takes its offset as proof that this replica holds all earlier
- * records. So the partition is not fetched while a crash could undo a change of its log; each such wait is a
- * {@link PartitionFetchState}. With flushed acknowledgements, a fetch also waits for the flush of the last append.
+ * <p>A fetch is also an acknowledgement: the leader treats the fetch offset as proof that this replica holds all
+ * earlier records. The partition is therefore not fetched while a crash could undo a change such as a truncation.
+ * {@link PartitionFetchState} has a state for each such wait. With {@code seedlog.fsync.acks}, a fetch also waits until
+ * the last append is flushed.
  *
- * <p>For example, a former leader has records of epoch 3 up to offset 12, and fetches there. The new leader responds
- * that epoch 3 ends at 10. The partition is TRUNCATING until that end is durable, and then fetches at 10. A log with
- * leader epochs is never truncated to its own high watermark, which may be behind the committed records (KIP-101).
+ * <p>For example, a former leader has records from epoch 3 up to offset 12, and fetches at 12. The new leader responds
+ * that epoch 3 ends at 10. The partition stays in TRUNCATING until the truncation is durable, and then fetches at 10. A
+ * log with leader epochs is never truncated to its own high watermark, which may lag behind the committed records
+ * (KIP-101).
  *
- * <p>{@link AppendableBatches} decides which batches of a response are valid. While a {@link FollowerRepair} is active,
- * it chooses the fetch offset and gets these batches instead of the log.
+ * <p>{@link AppendableBatches} decides which batches in a response are valid. While a {@link FollowerRepair} is active,
+ * the repair chooses the fetch offset and receives the batches instead of the log.
  */
 public final class FollowedPartition {
 
-    /** Kafka does not say where its log has gaps. Any gap is accepted then, and a compacted log is repaired whole. */
+    /**
+     * Used for Kafka leaders, which do not report where their log has offset gaps. Any gap is then accepted, and
+     * repairing a compacted log by truncation refetches the entire log.
+     */
     static final long GAPS_UNKNOWN = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(FollowedPartition.class);
@@ -46,17 +51,21 @@ public final class FollowedPartition {
     private final int leaderEpoch;
     private final boolean beganInSync;
     private final FollowerRepair repair;
+    /** Whether the partition is fetching, or what it is waiting for. */
     private PartitionFetchState state = PartitionFetchState.FETCHING;
     /** In RESTARTING_AT_BATCH, the batches with which the log will start. */
     private @Nullable BufferSlice restartBatches;
-    /** In RESTARTING_AT_SNAPSHOT, the producers with which the log will start. */
+    /** In RESTARTING_AT_SNAPSHOT, the producer state with which the log will start. */
     private @Nullable ProducerSnapshot restartProducers;
     /** In BACKING_OFF, the end of the wait. */
     private long retryAtNanos;
+    /** The high watermark in the leader's last response, or {@link #UNKNOWN}. */
     private long leaderHighWatermark = UNKNOWN;
+    /** The log start offset in the leader's last response, or {@link #UNKNOWN}. */
     private long leaderStartOffset = UNKNOWN;
     /** Null unless the partition is in the fetch session. */
     private @Nullable SessionPosition sessionPosition;
+    /** Set while the replication throttle excludes the partition from fetches. */
     private boolean throttled;
 
     /**
@@ -125,7 +134,10 @@ public final class FollowedPartition {
         state = next;
     }
 
-    /** A disk error takes the directory offline within the call that meets it, and that fails this partition. */
+    /**
+     * Changes the state unless the partition has failed. A disk error in a preceding call fails the partition
+     * synchronously, by taking its directory offline.
+     */
     private void becomeUnlessFailed(PartitionFetchState next) {
         if (state != PartitionFetchState.FAILED) {
             become(next);
@@ -159,7 +171,7 @@ public final class FollowedPartition {
         return leaderHighWatermark == UNKNOWN ? beganInSync : log.logEndOffset() >= leaderHighWatermark;
     }
 
-    /** The number of committed records that this replica lacks, as far as it knows. */
+    /** The number of committed records that this replica is missing, as far as it knows. */
     long lag() {
         return leaderHighWatermark == UNKNOWN ? 0 : Math.max(0, leaderHighWatermark - log.logEndOffset());
     }
@@ -169,7 +181,7 @@ public final class FollowedPartition {
         return log.config().flushesAcknowledged() && log.flushedEndOffset() < log.logEndOffset();
     }
 
-    /** The epoch of the record before the fetch offset, or -1. A repair at the log start names the first epoch. */
+    /** The epoch of the record before the fetch offset, or -1. A repair at the log start uses the first epoch. */
     int lastEpoch() {
         return repair.isActive() ? log.leaderEpochs().epochOf(Math.max(fetchOffset() - 1, log.logStartOffset()))
                 : log.leaderEpochs().latestEpoch();
@@ -179,7 +191,7 @@ public final class FollowedPartition {
         return new SessionPosition(fetchOffset(), lastEpoch(), log.highWatermark(), log.logStartOffset());
     }
 
-    /** Whether the leader's offsets for this partition are outdated. */
+    /** Whether the position stored in the leader's fetch session is out of date. */
     boolean movedInSession() {
         return !position().equals(sessionPosition);
     }
@@ -208,10 +220,10 @@ public final class FollowedPartition {
     }
 
     /**
-     * Queues fetched batches, which the end of the turn writes. {@link #setLeaderOffsets} has the offsets of
-     * the same response.
+     * Queues fetched batches, to be written at the end of the event loop iteration. Call {@link #setLeaderOffsets} with
+     * the same response first.
      *
-     * @param leaderGapsBelow the offset below which the leader's log has gaps for a reason, or {@link #GAPS_UNKNOWN}
+     * @param leaderGapsBelow the offset below which the leader's log may have legitimate gaps, or {@link #GAPS_UNKNOWN}
      * @return the reason why the response is rejected; otherwise null
      */
     @Nullable String append(BufferSlice records, long leaderGapsBelow) {
@@ -224,7 +236,7 @@ public final class FollowedPartition {
         if (repair.isActive()) {
             repair.take(batches, leaderHighWatermark, leaderGapsBelow);
         } else if (valid.gapsBelow() > log.gapsBelow()) {
-            // Otherwise the next start would take the gap for a loss.
+            // Record that gaps are expected first. Otherwise recovery would mistake the gap for lost records.
             become(PartitionFetchState.ALLOWING_GAPS);
             log.allowGapsBelow(leaderGapsBelow != GAPS_UNKNOWN ? leaderGapsBelow
                     : Math.max(valid.gapsBelow(), leaderHighWatermark));
@@ -268,18 +280,18 @@ public final class FollowedPartition {
         }
     }
 
-    /** Whether this log is empty, and lacks the producers of earlier records that the object store has. */
+    /** Whether this log is empty and is missing the producer state for earlier records in the object store. */
     boolean lacksProducers() {
         return leaderStartOffset < log.logEndOffset() && log.tiers().lacksProducers();
     }
 
-    /** Whether this log has the record before an offset, and it is of this leader epoch. */
+    /** Whether this log contains the record just before {@code offset}, with the given leader epoch. */
     boolean continues(long offset, int epochBefore) {
         return epochBefore >= 0 && offset <= log.logEndOffset()
                 && log.leaderEpochs().epochOf(offset - 1) == epochBefore;
     }
 
-    /** Removes all records, because the object store has them. The log starts at the snapshot, with its producers. */
+    /** Removes all local records, because the object store has them, and restarts the log from a producer snapshot. */
     void restartAt(ProducerSnapshot producers) {
         log.probes().hit("tier.follower.restarted");
         log.probes().report(LOG, new TierEvent.SkippedUploaded(log.partition(), producers.offset()));
@@ -303,8 +315,9 @@ public final class FollowedPartition {
     /**
      * Truncates the log where it diverges from the leader's.
      *
-     * <p>A leader drops the epochs of deleted records. If the logs diverge at its start or before, nothing below the
-     * start is kept: it may differ, and after a crash this broker could return it to consumers.
+     * <p>A leader drops the epochs of deleted records. If the logs diverge at or before the leader's log start offset,
+     * all records below that offset are removed too. They may have diverged, and after a crash this broker could return
+     * them to consumers.
      *
      * @param leaders the largest epoch in the leader's log up to this log's last epoch, and its end offset. If this log
      *     does not have that epoch, the next fetch returns an earlier one.
@@ -343,7 +356,7 @@ public final class FollowedPartition {
         becomeUnlessFailed(PartitionFetchState.TRUNCATING);
     }
 
-    /** Ends the current wait for the disk: a truncation, or the permission for gaps, is durable. */
+    /** Ends the current wait for the disk, once a truncation or a new limit for offset gaps is durable. */
     void onAppendable() {
         switch (state) {
             case TRUNCATING, ALLOWING_GAPS -> resumeFetching(BufferSlice.EMPTY);
@@ -365,7 +378,7 @@ public final class FollowedPartition {
 
     private void resumeFetching(BufferSlice firstBatches) {
         become(PartitionFetchState.FETCHING);
-        // A truncation may have removed damage.
+        // A truncation may have removed a corrupt range.
         repair.restart();
         if (firstBatches.lengthBytes() > 0) {
             log.appendAsFollower(firstBatches.buffer(), firstBatches.offset(), firstBatches.lengthBytes());

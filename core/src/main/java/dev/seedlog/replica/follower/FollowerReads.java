@@ -5,7 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The followed partitions that consumers wait for. Only these are checked at the end of a turn. */
+/**
+ * Tracks the follower replicas that have waiting consumers, so that only these replicas are checked for changes at the
+ * end of each event loop iteration.
+ */
 public final class FollowerReads {
 
     private final Set<PartitionFollower> awaited = new LinkedHashSet<>();

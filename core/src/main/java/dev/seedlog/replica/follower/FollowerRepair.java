@@ -8,23 +8,24 @@ import dev.seedlog.log.RangeRepair;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the repair of a followed log in one leader epoch: it decides whether the follower fetches at its damage or at
- * its log end. A {@link RangeRefetch} does the work on the damaged range.
+ * Repairs a follower's corrupt log. Decides whether the next fetch re-reads the corrupt range, using
+ * {@link RangeRefetch}, or continues from the log end offset. An instance lasts for one leader epoch.
  *
- * <p>A follower that fetches at its damage stays out of the ISR until it is whole. But the leader may be damaged too,
- * and know no whole ISR member. The follower of a compacted log then defers the repair and rejoins the ISR, so that the
- * partition stays writable. Single fetches test later whether the leader has healed.
+ * <p>A follower that is re-reading a corrupt range stays out of the ISR until its log is intact. However, the leader
+ * may be corrupt too, and know of no intact ISR member. For a compacted log, the follower then defers the repair and
+ * rejoins the ISR, so that the partition stays writable. An occasional fetch checks whether the leader has been
+ * repaired.
  */
 final class FollowerRepair {
 
     private enum State {
         /** The log has no range to repair. The follower fetches at the log end. */
         NONE,
-        /** The follower fetches at the damage. Then DEFERRED, if the leader cannot read the records. */
+        /** The follower fetches the corrupt range. Changes to DEFERRED if the leader cannot read the records. */
         ACTIVE,
-        /** The follower fetches at the log end in spite of the damage. Then RETRYING. */
+        /** The follower fetches at the log end despite the corruption. Changes to RETRYING periodically. */
         DEFERRED,
-        /** The follower repeats the fetch that has failed. Then ACTIVE, or DEFERRED again. */
+        /** The follower repeats the failed fetch. Changes to ACTIVE on success, or back to DEFERRED. */
         RETRYING
     }
 
@@ -38,7 +39,7 @@ final class FollowerRepair {
         this.log = log;
     }
 
-    /** Starts over at the first damaged range, if the log has one. A deferred repair stays deferred. */
+    /** Starts over at the first corrupt range, if the log has one. A deferred repair stays deferred. */
     void restart() {
         if (state != State.DEFERRED) {
             RangeRepair first = RangeRepair.ofFirstRange(log);
@@ -50,7 +51,8 @@ final class FollowerRepair {
     /**
      * Continues at the log end, because the leader cannot read what the repair needs.
      *
-     * @return false if no repair is active, the log is not compacted, or it lacks more than damaged batches
+     * @return false if no repair is active, the log is not compacted, or the log has problems other than corrupt
+     *     batches
      */
     boolean defer() {
         if (!isActive() || !log.config().compacts() || !log.damage().hasOnlyDamagedBatches()) {
@@ -87,7 +89,9 @@ final class FollowerRepair {
         return refetch().fetchOffset();
     }
 
-    /** The limit of the high watermark. The records after an active repair may still diverge from the leader's. */
+    /**
+     * The upper bound for the high watermark. Records beyond an active repair may still diverge from the leader's log.
+     */
     long maxHighWatermark() {
         return isActive() ? refetch().agreedOffset() : Long.MAX_VALUE;
     }
@@ -97,18 +101,21 @@ final class FollowerRepair {
         return isActive() && refetch().isRefetchable() ? refetch().refetchOffset() : ReplicaFetcherManager.NO_OFFSET;
     }
 
-    /** Takes the valid batches of a response to an active repair, which may have none. */
+    /** Passes a response's valid batches, which may be empty, to the active repair. */
     void take(BufferSlice batches, long leaderHighWatermark, long leaderGapsBelow) {
         state = State.ACTIVE;
         refetch().take(batches, leaderHighWatermark, leaderGapsBelow);
     }
 
-    /** Continues an active repair at the leader's log start, because the leader has deleted the damaged records. */
+    /** Continues an active repair at the leader's log start, because the leader has deleted the corrupt records. */
     void skipDeleted(long leaderStartOffset) {
         refetch().probeFrom(leaderStartOffset);
     }
 
-    /** Continues an active repair at the leader's local start, because the object store has the damaged records. */
+    /**
+     * Continues an active repair at the leader's local log start offset, because the corrupt range is in the object
+     * store.
+     */
     void skipUploaded(long leaderLocalStartOffset) {
         uploadedBelow = leaderLocalStartOffset;
         refetch().probeFrom(leaderLocalStartOffset);

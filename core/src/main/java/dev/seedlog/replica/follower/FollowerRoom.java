@@ -9,20 +9,24 @@ import dev.seedlog.wire.Payload;
 import dev.seedlog.wire.message.FetchResponse;
 
 /**
- * Asks for room before a follower applies a response. Usually the leader has stopped sending records by then. But a
- * response may be in flight, and a leader of Kafka or of an earlier release ignores the shortage.
+ * Checks for free disk space before a follower applies a fetch response. The leader normally stops sending records to a
+ * follower that is low on disk space. However, a response may already be in flight, and leaders running Apache Kafka or
+ * an earlier Seedlog release ignore the follower's signal.
  */
 final class FollowerRoom {
 
     private FollowerRoom() {
     }
 
-    /** Returns false if the response must be dropped. Markers and current commits may use the whole reserve. */
+    /**
+     * Returns false if the response must be dropped. Transaction markers, and internal topics that are caught up, may
+     * use the entire disk reserve.
+     */
     static boolean tryTake(FollowedPartition partition, FetchResponse.PartitionData data) {
         PartitionLog log = partition.log();
         long divergingOffset = data.divergingEpoch().endOffset();
         if (divergingOffset >= 0) {
-            // A truncation may set aside a copy of the end of one segment.
+            // A truncation may quarantine a copy of the end of one segment.
             return divergingOffset >= log.logEndOffset() || log.space().hasSpare(log.sizeBytes())
                     || Math.min(log.config().segmentBytes(),
                             new LocalTier(log).bytesFrom(divergingOffset)) <= log.space().freeBytes() / 2;

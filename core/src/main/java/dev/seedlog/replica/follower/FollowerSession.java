@@ -89,7 +89,7 @@ final class FollowerSession {
         return epoch > 0;
     }
 
-    /** Makes the next fetch name all partitions, even those whose offsets have not changed. */
+    /** Makes the next fetch list all partitions, even those whose offsets have not changed. */
     void repeatAll() {
         repeatsAll = true;
     }
@@ -110,7 +110,7 @@ final class FollowerSession {
         replace(all);
     }
 
-    /** Starts a new session. Its first fetch names the present one, which the leader then closes. */
+    /** Starts a new session. The first fetch carries the old session id, so that the leader closes the old session. */
     void replace(Collection<FollowedPartition> all) {
         epoch = 0;
         members.clear();

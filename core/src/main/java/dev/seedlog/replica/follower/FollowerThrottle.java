@@ -18,7 +18,7 @@ final class FollowerThrottle {
 
     FollowerThrottle(ReplicationThrottle throttle, Timers timers) {
         this.throttle = throttle;
-        // The end of the turn checks the throttle again and sends a fetch.
+        // The timer only wakes the event loop, which checks the throttle again and sends a fetch.
         this.over = timers.create("follower throttle", () -> {});
     }
 

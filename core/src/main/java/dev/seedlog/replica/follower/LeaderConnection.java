@@ -25,8 +25,9 @@ final class LeaderConnection implements ChannelListener {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderConnection.class);
 
     /**
-     * A response contains at least one whole batch, which can be as large as a request of a producer. This is less than
-     * the first bytes of TLS as a number, so that a leader with TLS is recognized.
+     * The response size limit. It must be large, because a response contains at least one complete batch, which can be
+     * as large as a Produce request. It is just below the value of a TLS record header read as a length, so that a
+     * leader that unexpectedly uses TLS is detected.
      */
     private static final int LARGEST_RESPONSE_BYTES = 0x15000000 - 1;
     private static final long FIRST_RECONNECT_NANOS = 50_000_000L;
@@ -47,7 +48,7 @@ final class LeaderConnection implements ChannelListener {
                 new PeerConnector(env, buffers, "broker-" + settings.brokerId() + "-fetcher", LARGEST_RESPONSE_BYTES);
         this.leaderId = leaderId;
         this.settings = settings;
-        // The end of the turn connects again.
+        // The timer only wakes the event loop. The next fetch reconnects.
         this.retry = env.timers().create("leader reconnect", () -> {});
     }
 
@@ -114,7 +115,7 @@ final class LeaderConnection implements ChannelListener {
         }
     }
 
-    /** Closes the connection for good. */
+    /** Closes the connection permanently. */
     void stop() {
         address = null;
         close();

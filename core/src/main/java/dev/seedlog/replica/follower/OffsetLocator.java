@@ -16,13 +16,15 @@ import dev.seedlog.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles OFFSET_OUT_OF_RANGE for a follower. It asks for the leader's log end offset. If that is lower than this
- * log's, after an unclean election, the log is truncated to it. If the leader's log starts after the end of this one,
- * because records were deleted, the log is emptied and starts there.
+ * Finds the offset at which a follower resumes when its fetch offset is outside the leader's local log.
  *
- * <p>After OFFSET_MOVED_TO_TIERED_STORAGE it asks for the leader's first local offset. The log then starts there,
- * with the producers' state from the leader. Without that state it starts at the end of an uploaded segment, with the
- * state from the object store (KIP-405).
+ * <p>After OFFSET_OUT_OF_RANGE, the follower asks for the leader's log end offset. If the leader's log is shorter, as
+ * after an unclean election, the follower truncates to that offset. If the leader has deleted records beyond the
+ * follower's log end, the follower empties its log and restarts at the leader's log start offset.
+ *
+ * <p>After OFFSET_MOVED_TO_TIERED_STORAGE, the follower restarts at the leader's first local offset, using the leader's
+ * producer state. If the leader sends no producer state, the follower restarts at the end of an uploaded segment, using
+ * the producer state in the object store (KIP-405).
  */
 final class OffsetLocator {
 
@@ -65,7 +67,7 @@ final class OffsetLocator {
         ask(partition, EARLIEST_LOCAL);
     }
 
-    /** Starts the search for the producers of the records before an empty log. */
+    /** Starts the search for the producer state at the start of an empty log. */
     void locateProducers(FollowedPartition partition) {
         partition.become(PartitionFetchState.LOCATING);
         restartFrom(partition, partition.log().logEndOffset(), null);
@@ -78,7 +80,7 @@ final class OffsetLocator {
             partition.become(PartitionFetchState.FETCHING);
             listener.onLocated(partition);
         } else if (offset >= partition.fetchOffset()) {
-            // Only the manifest can tell whether records after that offset have to go.
+            // Only the manifest can tell whether local records beyond that offset must be removed.
             restartFrom(partition, offset, offset >= partition.log().logEndOffset() ? producers : null);
         } else {
             listener.onNotLocated(partition, ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
@@ -101,7 +103,7 @@ final class OffsetLocator {
             }
             try {
                 if (point.isOnlyCopy()) {
-                    // A truncation sets committed records aside. The next fetch leads here again.
+                    // Truncating quarantines the committed records. The next fetch then repeats this search.
                     partition.truncateTo(partition.log().logStartOffset());
                 } else {
                     partition.restartAt(point.producers());

@@ -7,11 +7,11 @@ import dev.seedlog.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the batches that a damaged range had, from those of the leader.
+ * Reconstructs the original contents of a corrupt range from the leader's batches.
  *
- * <p>Without compaction, batches with the same offset and leader epoch are the same in all replicas (KIP-101). In the
- * compacted part, the damaged bytes must identify each batch. The leader's other batches are skipped: this replica has
- * removed them, perhaps together with the tombstones of their keys.
+ * <p>Without compaction, batches with the same offset and leader epoch are identical on all replicas (KIP-101). In the
+ * compacted part of a log, a batch is used only if the corrupt bytes show that this replica contained it. Other batches
+ * are skipped, because this replica has already compacted them away, possibly along with the tombstones for their keys.
  */
 final class OriginalBatches {
 
@@ -21,7 +21,7 @@ final class OriginalBatches {
         INCOMPLETE,
         /** {@link #bytes} has all batches. */
         COMPLETE,
-        /** The leader does not have the batches, or nothing proves that it has. */
+        /** The leader does not have the original batches, or they cannot be identified with certainty. */
         UNAVAILABLE
     }
 
@@ -35,13 +35,13 @@ final class OriginalBatches {
     /**
      * Starts without a batch.
      *
-     * @param evidence the damaged bytes if the range is in the compacted part; otherwise null
+     * @param evidence the corrupt bytes if the range is in the compacted part; otherwise null
      */
     OriginalBatches(DamagedRange range, LeaderEpochs epochs, @Nullable DamagedBatches evidence) {
         this.range = range;
         this.epochs = epochs;
         this.evidence = evidence;
-        // The leader may have damage of its own in the gap before the first batch.
+        // Skip the offset gap before the first batch, where the leader's log may be corrupt too.
         long storedOffset = evidence == null ? -1 : evidence.baseOffsetAt(0);
         this.nextOffset = range.overlaps(storedOffset, storedOffset + 1) ? storedOffset : range.startOffset();
     }

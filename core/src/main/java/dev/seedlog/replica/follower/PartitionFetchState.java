@@ -3,21 +3,25 @@ package dev.seedlog.replica.follower;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The state of a followed partition in one leader epoch. Each state between the first and the last is one wait. */
+/**
+ * A follower's fetch state for one partition and leader epoch. In every state except FETCHING and FAILED, the partition
+ * is waiting for something before it can fetch again.
+ */
 enum PartitionFetchState {
     /** Fetches from the log end offset, or for a repair. The leader may report that the log diverges. */
     FETCHING,
     /** Waits until the log reports that all its truncations are durable. */
     TRUNCATING,
-    /** Waits until the permission for the leader's gaps is durable. The batches are then fetched again. */
+    /** Waits until the log has durably recorded that offset gaps are expected. The batches are then fetched again. */
     ALLOWING_GAPS,
-    /** Waits until the log is durably empty. It then starts with a fetched batch that has overlapped its end. */
+    /** Waits until the log is durably empty. It then starts with a fetched batch that overlapped the old log end. */
     RESTARTING_AT_BATCH,
-    /** Waits until the log is durably empty. It then starts after the uploaded records, with their producers. */
+    /** Waits until the log is durably empty. It then starts after the uploaded records, with their producer state. */
     RESTARTING_AT_SNAPSHOT,
     /**
-     * Waits until the snapshot of those producers is durable. With a record but without the snapshot, a restarted
-     * broker would not notice what it lacks. TRUNCATING follows, and ends at once unless another truncation has begun.
+     * Waits until the producer snapshot is durable. A broker that restarted with records but no snapshot would not
+     * notice that producer state was missing. The next state is TRUNCATING, which ends immediately unless another
+     * truncation has started.
      */
     INSTALLING_PRODUCERS,
     /**
@@ -27,7 +31,7 @@ enum PartitionFetchState {
     LOCATING,
     /** Waits after an error of this partition. */
     BACKING_OFF,
-    /** Stopped for this epoch: the leader has a later one, or the log is unusable. */
+    /** Stopped for this epoch, because the leader has a later epoch or the log is unusable. */
     FAILED;
 
     /** The states that may follow this one. */

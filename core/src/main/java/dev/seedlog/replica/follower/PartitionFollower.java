@@ -8,10 +8,10 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.function.Consumer;
 
 /**
- * A follower that consumers fetch from, for one leader epoch (KIP-392).
+ * Serves consumer fetches from a follower replica, for one leader epoch (KIP-392).
  *
- * <p>Consumers read up to the high watermark in the leader's last response. It is never above the leader's own, so all
- * records below it are committed.
+ * <p>Consumers read up to the high watermark from the leader's last response. That offset never exceeds the leader's
+ * current high watermark, so consumers see only committed records.
  */
 public final class PartitionFollower extends ServedPartition {
 
@@ -22,9 +22,8 @@ public final class PartitionFollower extends ServedPartition {
     private boolean prefetched;
 
     /**
-     * A partition that is followed.
-     *
-     * @param onAwaited called when a fetch starts to wait for it, so that it is checked at the end of each turn
+     * @param onAwaited called when a fetch starts to wait, so that the partition is checked at the end of each event
+     *     loop iteration
      */
     public PartitionFollower(PartitionLog log, int leaderEpoch, Consumer<PartitionFollower> onAwaited) {
         super(log, leaderEpoch);

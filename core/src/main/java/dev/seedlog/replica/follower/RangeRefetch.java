@@ -9,22 +9,22 @@ import dev.seedlog.record.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the first damaged range of a follower's log again, in one leader epoch. The follower fetches here instead of
- * at its log end, so the leader does not add it to the ISR.
+ * Refetches the first corrupt range of a follower's log, within one leader epoch. The follower fetches from that range
+ * instead of from its log end offset, so the leader does not add it to the ISR.
  *
- * <p>Usually the leader has the {@link OriginalBatches}, and they replace the damaged bytes. Otherwise the log has
- * to be truncated before the damage. The valid records after it may be the only readable ones, so the follower first
- * reads all of them from the leader, without storing them.
+ * <p>Usually the leader has the {@link OriginalBatches}, which overwrite the corrupt bytes. Otherwise the log must be
+ * truncated before the corrupt range. The valid records after the range may be the only readable copy, so the follower
+ * first verifies that the leader can send all of them, without storing them.
  */
 final class RangeRefetch {
 
-    /** The steps. A change of the log's damage starts a new repair. */
+    /** The steps of the repair. Any change to the log's corrupt ranges starts a new repair. */
     private enum State {
-        /** Collects the batches of the range. Then OVERWRITING, or PROBING if they do not fit. */
+        /** Collects the range's batches. Changes to OVERWRITING, or to PROBING if the batches do not match. */
         COLLECTING,
         /** The log writes the batches. */
         OVERWRITING,
-        /** Reads the records that a truncation would remove. Then REFETCHABLE. */
+        /** Reads from the leader the records that a truncation would remove. Changes to REFETCHABLE. */
         PROBING,
         /** The leader has sent all committed records that a truncation would remove. */
         REFETCHABLE
@@ -72,7 +72,7 @@ final class RangeRefetch {
         return state == State.COLLECTING || state == State.PROBING;
     }
 
-    /** Whether the log can be truncated before the damage, since the leader can send the records again. */
+    /** Whether the log can be truncated before the corrupt range, since the leader can send the records again. */
     boolean isRefetchable() {
         return state == State.REFETCHABLE;
     }
@@ -82,7 +82,7 @@ final class RangeRefetch {
         return Math.max(refetchOffset, log.logStartOffset());
     }
 
-    /** Takes the valid batches of a response, which may have none. */
+    /** Processes a response's valid batches, which may be empty. */
     void take(BufferSlice fetched, long leaderHighWatermark, long leaderGapsBelow) {
         if (!isFetching()) {
             return;
@@ -111,7 +111,7 @@ final class RangeRefetch {
         }
     }
 
-    /** Returns false if the batches are not those that the range had. */
+    /** Returns false if the leader's batches do not match the range's original contents. */
     private boolean collect(BatchCursor cursor) {
         OriginalBatches collected = requireNonNull(batches);
         OriginalBatches.Progress progress = OriginalBatches.Progress.INCOMPLETE;

@@ -5,17 +5,18 @@ import dev.seedlog.wire.extension.OtherShardField;
 import dev.seedlog.wire.message.FetchResponse;
 
 /**
- * Decides when a fetcher connects again, to reach the leader's shard that has its partitions.
+ * Decides when a fetcher should reconnect, in order to reach the shard on the leader that owns its partitions.
  *
- * <p>Brokers with equally many shards divide partitions alike, but a leader deals out connections in turn. On the wrong
- * shard, each fetch costs messages and wake-ups. A new connection costs a login and a full fetch, so a fetcher tries
- * only after hundreds of such fetches. Busy fetchers thereby arrive within seconds, and no failover waits for them.
+ * <p>Brokers with the same number of shards map partitions to shards identically, but the leader assigns connections to
+ * shards round-robin. On the wrong shard, every fetch costs cross-shard messages and wake-ups. Reconnecting costs an
+ * authentication and a full fetch, so a fetcher reconnects only after hundreds of such fetches. Busy fetchers reach the
+ * right shard within seconds, and failovers are not delayed.
  */
 final class Redials {
     private static final int MIN_FETCHES = 256;
 
     private final ShardEnv env;
-    /** The misplaced fetches in a row. */
+    /** The number of consecutive fetches that arrived on the wrong shard. */
     private int fetches;
 
     Redials(ShardEnv env) {
@@ -26,7 +27,10 @@ final class Redials {
         fetches = OtherShardField.isIn(response) ? fetches + 1 : 0;
     }
 
-    /** Whether to connect again before the next fetch. Chance keeps fetchers from taking the same turns for ever. */
+    /**
+     * Whether to reconnect before the next fetch. Randomized, so that fetchers do not keep reconnecting in the same
+     * order and reaching the same wrong shards.
+     */
     boolean tryBegin() {
         boolean isDue = fetches >= MIN_FETCHES ? env.random().nextInt(MIN_FETCHES) == 0
                 : fetches > 0 && env.faults().at("replica.redial.early");

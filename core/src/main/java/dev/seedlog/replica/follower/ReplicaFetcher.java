@@ -34,12 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches from one leader all partitions that this shard follows there, with one fetch at a time and one fetch session.
- * Records are appended in the turn in which they arrive. The next fetch is sent at the end of that turn, from the new
- * end offsets.
+ * Replicates all partitions that this shard follows from one leader broker, like Kafka's ReplicaFetcherThread. It uses
+ * one fetch session. Records are appended in the event loop iteration in which they arrive, and the next fetch is sent
+ * from the new log end offsets at the end of that iteration.
  *
- * <p>A partition leaves the session after an error, and while it is truncated, throttled, or slow to flush. The others
- * continue.
+ * <p>One slow partition must not delay the others. A partition therefore leaves the session after an error, and while
+ * it is being truncated, is throttled, or is slow to flush.
+ *
+ * <p>Invariants: at most one fetch is in flight, and a partition's response is applied only if its fetch offset has not
+ * changed since the request.
  */
 final class ReplicaFetcher {
 
@@ -61,17 +64,23 @@ final class ReplicaFetcher {
     private final Timer backoffTimer;
     private final Timer flushWaitTimer;
     private final Map<PartitionKey, FollowedPartition> partitions = new LinkedHashMap<>();
+    /** The partitions whose position or state may have changed since the last fetch. */
     private final Set<PartitionKey> changed = new LinkedHashSet<>();
+    /** The partitions that must apply the leader's offsets once the queued appends are written. */
     private final Set<FollowedPartition> touched = new LinkedHashSet<>();
+    /** A reusable copy of {@code touched}, for iteration. */
     private final List<FollowedPartition> settling = new ArrayList<>();
+    /** The partitions whose flush delays the next fetch, for at most {@link #FLUSH_WAIT_NANOS}. */
     private final Set<FollowedPartition> flushing = new LinkedHashSet<>();
+    /** The partitions that are waiting to retry after an error. */
     private final Set<FollowedPartition> backingOff = new LinkedHashSet<>();
+    /** Set while a fetch is waiting for its response. */
     private boolean inFlight;
 
     /**
      * @param brokerEpoch the broker epoch of this process (KIP-903)
      * @param throttle limits what all fetchers of the shard fetch
-     * @param metrics counts it
+     * @param metrics counts the fetched bytes
      */
     ReplicaFetcher(ShardEnv env, FrameBuffers buffers, FollowerSettings settings, LongSupplier brokerEpoch,
             ReplicationThrottle throttle, BrokerTopicMetrics metrics, int leaderId) {
@@ -88,7 +97,7 @@ final class ReplicaFetcher {
         this.redials = new Redials(env);
         this.throttle = new FollowerThrottle(throttle, env.timers());
         this.backoffTimer = env.timers().create("follower backoff", this::endBackoffs);
-        // The end of the turn sends a fetch.
+        // After the timer fires, endTurn() sends the fetch.
         this.flushWaitTimer = env.timers().create("follower flush", flushing::clear);
     }
 
@@ -97,7 +106,7 @@ final class ReplicaFetcher {
         connection.leaderAt(address);
     }
 
-    /** Adds a partition, instead of an earlier epoch of it. */
+    /** Adds a partition, replacing its entry from an earlier leader epoch. */
     void add(FollowedPartition partition) {
         PartitionKey key = PartitionKey.of(partition);
         FollowedPartition before = partitions.put(key, partition);
@@ -131,7 +140,7 @@ final class ReplicaFetcher {
     }
 
     /**
-     * Reports the fetches, with Kafka's name of the thread for them.
+     * Reports the fetch metrics under the name that Kafka would give the fetcher thread.
      *
      * @param eachPartition whether to report the lag of each partition
      */
@@ -146,7 +155,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /** Stops for good. */
+    /** Stops permanently. */
     void stop() {
         new ArrayList<>(partitions.values()).forEach(this::remove);
         connection.stop();
@@ -155,7 +164,7 @@ final class ReplicaFetcher {
         throttle.stop();
     }
 
-    /** More of a log is flushed. */
+    /** Called when a log's flushed offset has advanced. */
     void onFlushed(FollowedPartition partition) {
         if (!partition.isFlushing()) {
             flushing.remove(partition);
@@ -195,7 +204,7 @@ final class ReplicaFetcher {
         changed.add(PartitionKey.of(partition));
     }
 
-    /** Sends the next fetch if none is in flight, after the appends of this turn are written. */
+    /** Sends the next fetch if none is in flight. Called after this event loop iteration's appends are written. */
     void endTurn() {
         // A disk error during the loop removes other partitions of the directory.
         settling.addAll(touched);
@@ -273,7 +282,7 @@ final class ReplicaFetcher {
         } catch (LogDirectoryOffline e) {
             unusable(partition, e);
         } catch (CorruptFileException e) {
-            // The epoch end cannot be found in the log until the damage is known.
+            // The epoch's end offset cannot be located until the corrupt range has been identified.
             partition.log().damage().suspect(e);
             LOG.warn("{}: {}", partition, e.getMessage());
             backOff(partition, String.valueOf(e.getMessage()));
@@ -334,7 +343,10 @@ final class ReplicaFetcher {
         return gaps == null ? FollowedPartition.GAPS_UNKNOWN : gaps.belowOffset();
     }
 
-    /** Without a session, the leader reads in the order of the request, whose end would starve (KIP-74). */
+    /**
+     * Moves a partition to the end of the request. Without a session the leader reads in request order, so the last
+     * partitions would otherwise starve (KIP-74).
+     */
     private void rotate(FollowedPartition partition) {
         if (!session.isOpen() && partitions.remove(PartitionKey.of(partition), partition)) {
             partitions.put(PartitionKey.of(partition), partition);

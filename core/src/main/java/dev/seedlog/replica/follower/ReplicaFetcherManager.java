@@ -53,11 +53,11 @@ public interface ReplicaFetcherManager {
         }
     };
 
-    /** Sets the address of a broker, perhaps of a new process. */
+    /** Sets a broker's address, for example after the broker has restarted. */
     void brokerAt(int brokerId, HostPort address);
 
     /**
-     * Starts to follow a leader in an epoch, instead of an earlier one. No appends may be queued for the log.
+     * Starts following a leader, replacing any earlier leader epoch. No appends may be queued for the log.
      *
      * @param inSync whether the replica is in the ISR at the start of the epoch
      * @throws dev.seedlog.log.file.LogDirectoryOffline if the log cannot be used
@@ -68,14 +68,14 @@ public interface ReplicaFetcherManager {
     int epochOf(PartitionLog log);
 
     /**
-     * The offset where a followed log must be truncated to repair its damage. It is {@link #NO_OFFSET} until the leader
-     * has sent all that the truncation would remove.
+     * The offset to which a corrupt log must be truncated for repair. Returns {@link #NO_OFFSET} until the leader has
+     * shown that it can send everything that the truncation would remove.
      */
     default long refetchOffset(PartitionLog log) {
         return NO_OFFSET;
     }
 
-    /** Whether a damaged log is followed at its end, because its leader cannot repair it. */
+    /** Whether a corrupt log is fetching from its log end offset, because the leader cannot repair it. */
     default boolean isRepairDeferred(PartitionLog log) {
         return false;
     }
@@ -84,14 +84,14 @@ public interface ReplicaFetcherManager {
     default void retryRepair(PartitionLog log) {
     }
 
-    /** A log directory has run short of room, or has room again. The next fetches say so. */
+    /** Called when a log directory runs low on disk space or recovers. The next fetches inform the leaders. */
     default void onRoomChanged() {
     }
 
     /** Stops following a partition. */
     void unfollow(PartitionLog log);
 
-    /** More of a log is flushed. */
+    /** Called when a log's flushed offset has advanced. */
     void onFlushed(PartitionLog log);
 
     /** The truncation of a log is durable. */
@@ -100,7 +100,7 @@ public interface ReplicaFetcherManager {
     /** The log start offset has advanced. The leader needs it to select replicas for consumers. */
     void onStartMoved(PartitionLog log);
 
-    /** Sends fetches, after the appends of this turn are written. */
+    /** Sends fetches, after this event loop iteration's appends are written. */
     void endTurn();
 
     /**
@@ -112,6 +112,6 @@ public interface ReplicaFetcherManager {
         FetcherMetrics.report(report, "ReplicaFetcherManager", "Replica", 0, 0);
     }
 
-    /** Stops for good. */
+    /** Stops permanently. */
     void stop();
 }

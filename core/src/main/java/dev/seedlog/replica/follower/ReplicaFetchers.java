@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
 public final class ReplicaFetchers implements ReplicaFetcherManager {
 
     private static final int RESPONSES_IN_MEMORY = 4;
-    /** The time for which a stalled response may keep memory from those of other leaders. */
+    /** How long a stalled response may hold memory that other leaders' responses are waiting for. */
     private static final long STALL_NANOS = Nanos.ofSeconds(1);
 
     /** A followed partition and its fetcher. */

@@ -1,8 +1,8 @@
 package dev.seedlog.replica.follower;
 
 /**
- * The position of a followed partition as the leader's fetch session remembers it (KIP-227). A fetch names the
- * partition only if its position differs from this one.
+ * A follower's position in one partition, as stored in the leader's fetch session (KIP-227). A fetch lists the
+ * partition only if the current position differs from the stored position.
  */
 record SessionPosition(long fetchOffset, int lastEpoch, long highWatermark, long logStartOffset) {
 }

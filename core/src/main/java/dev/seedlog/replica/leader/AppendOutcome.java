@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of an append to one partition.
  *
- * @param error NONE if the records are in the log after the write at the end of the turn
+ * @param error NONE if the records will be in the log once this event loop iteration's appends are written
  * @param message the error message
  * @param defects the invalid records, if the batch was rejected for them
  * @param baseOffset the offset of the first record; -1 if the batch was rejected

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Validates a producer's batch, and rewrites it if its topic stores it in another form. Both can stop after a slice of
- * work and continue in a later turn. The object is reused for the next batch.
+ * Validates a produced batch, and rewrites it if the topic requires another form, such as a different compression type.
+ * Both steps can pause after a bounded amount of work and continue in a later event loop iteration. The object is
+ * reused for the next batch.
  */
 final class BatchPreparation {
     private static final Logger LOG = LoggerFactory.getLogger(BatchPreparation.class);
@@ -58,7 +59,7 @@ final class BatchPreparation {
         this.validator = new BatchValidator(codecs);
     }
 
-    /** Begins with the records of a request for a partition. */
+    /** Starts preparing one partition's records from a Produce request. */
     void begin(String topicName, TopicSettings topicSettings, BufferSlice records, short produceVersion) {
         topic = topicName;
         received = records;
@@ -146,7 +147,7 @@ final class BatchPreparation {
         return rejection;
     }
 
-    /** The valid batch as the topic stores it, with its timestamp. It stays valid until the end of the turn. */
+    /** The validated batch in its stored form, with its timestamp set. Usable until the event loop iteration ends. */
     BufferSlice stored(MutableRecordBatch mutable) {
         BufferSlice own = writable(requireNonNull(stored));
         mutable.wrap((MutableDirectBuffer) own.buffer(), own.offset());

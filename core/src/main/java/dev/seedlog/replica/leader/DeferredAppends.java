@@ -17,13 +17,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of a shard that did not fit into the {@link TurnBudget} of the turn that received them. Later batches of
- * the same partition wait behind them. Only these batches are copied.
+ * Queues produced batches that exceed the {@link TurnBudget} of the event loop iteration in which they arrive. Later
+ * batches for the same partition queue behind them, to preserve order. Only deferred batches have to be copied out of
+ * the receive buffer.
  */
 public final class DeferredAppends {
-    /** Above this, the batches of closed connections are dropped, because no client's budget limits them any more. */
+    /**
+     * The limit for batches from closed connections, which no client's memory budget covers. Excess batches are
+     * dropped.
+     */
     private static final long MAX_ABANDONED_BYTES = 8L * 1024 * 1024;
-    /** The estimated memory of a batch of a closed connection, apart from its records. */
+    /** The estimated memory overhead of a batch from a closed connection, excluding its records. */
     private static final int WAITING_BYTES = 1024;
     private static final AppendOutcome DENIED = AppendOutcome.rejected(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null);
     private static final AppendOutcome FAILED = AppendOutcome.rejected(ErrorCode.UNKNOWN_SERVER_ERROR, null);
@@ -35,10 +39,10 @@ public final class DeferredAppends {
     private long abandonedBytes;
 
     /**
-     * The records of a request for one partition.
+     * One partition's records from a Produce request.
      *
-     * @param grant is renewed before each step, so that a removed ACL denies a batch that waits
-     * @param verification lets a transaction begin with the batch; null if it waited for none
+     * @param grant renewed before each step, so that removing an ACL also denies queued batches
+     * @param verification allows the batch to start a transaction; null if the batch needed no verification
      */
     public record Batch(RequestContext request, Grant grant, BufferSlice records, Acks acks,
             @Nullable TransactionVerification verification) {
@@ -51,13 +55,13 @@ public final class DeferredAppends {
         this.budget = budget;
     }
 
-    /** Whether a new batch of a partition may be attempted in this turn. */
+    /** Whether a new batch for the partition may be processed in this event loop iteration. */
     public boolean mayAttempt(PartitionLeader leader) {
         return !budget.isSpent() && (queues.isEmpty() || !queues.containsKey(leader));
     }
 
     /**
-     * Appends a batch in a later turn.
+     * Appends a batch in a later event loop iteration.
      *
      * @param wasAttempted whether its append has returned {@link AppendOutcome#UNFINISHED}
      * @param then receives the outcome, unless the client has disconnected
@@ -107,7 +111,10 @@ public final class DeferredAppends {
             this.leader = leader;
         }
 
-        /** A producer with acks=0 may close its connection at once, and expects its last batches to be appended. */
+        /**
+         * Keeps a disconnected client's batch if possible. A producer with acks=0 may disconnect immediately after
+         * sending, and still expects its batches to be appended.
+         */
         private void abandon(Waiting waiting) {
             if (waiting.records == null) {
                 return;

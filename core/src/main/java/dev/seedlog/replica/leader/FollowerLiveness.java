@@ -1,8 +1,8 @@
 package dev.seedlog.replica.leader;
 
 /**
- * The fetch session of a follower. While a partition is idle in the session, its leader does not see each fetch; this
- * interface returns the time of the last one.
+ * Provides the time of the last fetch in a follower's fetch session. A partition leader needs this to measure lag,
+ * because it does not see individual fetches while the partition is idle in the session.
  */
 public interface FollowerLiveness {
 

@@ -4,10 +4,10 @@ import dev.seedlog.log.DamagedRanges;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one follower at its leader, from the follower's fetches in this leader epoch.
+ * The leader's view of one follower, based on the follower's fetches in the current leader epoch.
  *
- * <p>Invariant: the follower fetched from {@link #endOffset()}, and the records before it were equal to the leader's. A
- * fetch that diverges or is out of range changes nothing here.
+ * <p>Invariant: the follower fetched from {@link #endOffset()}, and its records before that offset matched the leader's
+ * records. A diverging or out-of-range fetch does not update the offsets.
  */
 final class FollowerProgress {
 
@@ -95,13 +95,13 @@ final class FollowerProgress {
         lastFetchNanos = nowNanos;
     }
 
-    /** The last fetch has failed at the leader's damage. */
+    /** Records that the follower's last fetch hit a corrupt range in the leader's log. */
     void onMetDamage(long nowNanos) {
         metDamage = true;
         metDamageNanos = nowNanos;
     }
 
-    /** Whether a fetch of the follower's current process has failed at the leader's damage within this time. */
+    /** Whether the follower has hit a corrupt range in the leader's log within the given time and broker epoch. */
     boolean hasMetDamage(long nowNanos, long withinNanos) {
         return metDamage && nowNanos - metDamageNanos <= withinNanos;
     }
@@ -111,7 +111,10 @@ final class FollowerProgress {
         sentBytes = sizeBytes;
     }
 
-    /** Suspects the batches of the last response if the follower fetches them again: it may have rejected them. */
+    /**
+     * Flags the last response's batches as possibly corrupt if the follower fetches them again, because it may have
+     * rejected them.
+     */
     void checkProgress(long fetchOffset, DamagedRanges damage) {
         if (fetchOffset == endOffset && sentBytes > 0) {
             damage.suspect(fetchOffset, sentBytes);
@@ -149,7 +152,7 @@ final class FollowerProgress {
         return endOffset == leaderEndOffset || everCaughtUp && nowNanos - caughtUpNanos() <= lagNanos;
     }
 
-    /** The follower's log directory if it was short of room at the last fetch; otherwise null. */
+    /** The follower's log directory if it was low on disk space at the last fetch; otherwise null. */
     @Nullable String shortDirectory() {
         return shortDirectory;
     }

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * [1, 2]      [1, 2, 3]   1, 2, 3   the addition may be committed already
  * </pre>
  *
- * <p>A proposal names the partition epoch that it is based on, so the controller rejects one that another change has
- * overtaken. It also names each member's broker epoch: a follower may have restarted with an empty disk since its last
- * fetch (KIP-903).
+ * <p>A proposal carries the partition epoch that it is based on, so the controller rejects it if another change came
+ * first. It also carries each member's broker epoch, because a follower may have restarted with an empty disk since its
+ * last fetch (KIP-903).
  *
  * <p>Invariant: at most one proposal is pending, and the maximal ISR includes the controller's ISR.
  */
@@ -38,10 +38,15 @@ final class InSyncReplicas {
     private final LeaderContext context;
     private final IsrMeters changes;
     private final Map<Integer, FollowerProgress> followers = new TreeMap<>();
+    /** All assigned replicas, including the leader. */
     private IntList replicas;
+    /** The assignment in the latest metadata, including any reassignment in progress. */
     private ReplicaAssignment assignment;
+    /** The latest committed ISR, from the metadata or from an AlterPartition response. */
     private IntList committed;
+    /** The pending proposal; null if there is none. */
     private @Nullable IntList proposed;
+    /** The partition epoch of {@code committed}. */
     private int partitionEpoch;
 
     /** The replicas at the start of the epoch. Changes of the committed ISR are counted. */
@@ -65,8 +70,9 @@ final class InSyncReplicas {
     }
 
     /**
-     * Applies a metadata change in the same leader epoch. Older partition epochs are ignored. The ISR of the present
-     * one may be known from an AlterPartition response, which does not contain the assignment.
+     * Applies a metadata change within the same leader epoch, ignoring older partition epochs. The current partition
+     * epoch is not ignored: it may have come from an AlterPartition response, which contains the ISR but not the
+     * assignment.
      */
     void update(PartitionImage image) {
         if (image.partitionEpoch() < partitionEpoch) {
@@ -276,7 +282,7 @@ final class InSyncReplicas {
         return propose(committed.stream().filter(id -> id != follower.brokerId()).toList());
     }
 
-    /** Proposes the current ISR, to confirm the leadership. */
+    /** Proposes the current ISR, to confirm the leadership or a reassignment. */
     List<BrokerState> unchanged() {
         return propose(committed);
     }

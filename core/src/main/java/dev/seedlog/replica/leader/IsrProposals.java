@@ -6,9 +6,9 @@ public interface IsrProposals {
     /** Proposes an ISR. It replaces an earlier proposal for the partition. */
     void propose(IsrProposal proposal);
 
-    /** Sends the proposals of this turn. */
+    /** Sends the proposals that were queued in this event loop iteration. */
     void endTurn();
 
-    /** Stops for good. */
+    /** Stops permanently. */
     void stop();
 }

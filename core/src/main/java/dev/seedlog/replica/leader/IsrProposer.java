@@ -33,7 +33,7 @@ final class IsrProposer {
         this.context = context;
     }
 
-    /** Proposes an ISR with other members. */
+    /** Proposes a change to the ISR membership. */
     void proposeChange(List<BrokerState> isr) {
         log.probes().report(LOG, new ReplicaEvent.ProposedIsr(log.partition(), context.brokerId(),
                 replicas().committed(), requireNonNull(replicas().proposed()), log.extent()));
@@ -62,7 +62,10 @@ final class IsrProposer {
         return confirmedChecks >= number;
     }
 
-    /** Sends a request if none is in flight. The response to an earlier one does not count, since it may be as old. */
+    /**
+     * Sends a pending leadership check if no request is in flight. An earlier request cannot serve as the check,
+     * because the controller may have handled it before the check was requested.
+     */
     void checkLeadership() {
         if (confirmedChecks < requestedChecks) {
             proposeUnchanged();
@@ -96,7 +99,10 @@ final class IsrProposer {
         private final long proves = requestedChecks;
         private final IntList wanted = requireNonNull(replicas().proposed());
 
-        /** Whether the leader still waits for this response. The metadata may have shown the result before. */
+        /**
+         * Whether the leader is still waiting for this response. The result may already have arrived through the
+         * metadata.
+         */
         private boolean isPending() {
             return !leader.isEpochEnded() && replicas().proposed() == wanted;
         }

@@ -1,7 +1,7 @@
 package dev.seedlog.replica.leader;
 
 /**
- * The replicas of a led partition, for metrics.
+ * A leader's ISR and replica counts, for metrics.
  *
  * @param members the size of the committed ISR
  * @param replicas the number of replicas, without those that a reassignment adds

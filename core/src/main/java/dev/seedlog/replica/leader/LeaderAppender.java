@@ -24,9 +24,9 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends for all leaders of a shard, one batch at a time; {@link PartitionLeader} documents the appends. It checks a
- * batch or a marker against min.insync.replicas, the producer's transaction and the limit of producers, and queues it
- * in the log.
+ * Appends batches and transaction markers for all partition leaders on a shard, one batch at a time. It checks
+ * min.insync.replicas, the producer's transaction state and the producer id limit, and then queues the batch in the
+ * log. The append methods are documented in {@link PartitionLeader}.
  */
 public final class LeaderAppender {
 
@@ -55,7 +55,7 @@ public final class LeaderAppender {
         this.builder = new BatchBuilder(codecs);
     }
 
-    /** The limit of the shard's work in a turn. */
+    /** The shard's work limit per event loop iteration. */
     public TurnBudget budget() {
         return budget;
     }
@@ -78,7 +78,7 @@ public final class LeaderAppender {
         produced.expired();
     }
 
-    /** Prepares the one batch that takes several turns. */
+    /** The preparation state for the single batch that may span several event loop iterations. */
     BatchPreparation slicedPreparation() {
         return sliced;
     }
@@ -100,7 +100,7 @@ public final class LeaderAppender {
         mutableView.release();
     }
 
-    /** Does a slice of the work for a batch, and appends it if that was the last one. */
+    /** Does a slice of a batch's preparation, and appends the batch if the preparation is complete. */
     AppendOutcome continueAppend(PartitionLeader leader, BatchPreparation preparation, Acks acks,
             @Nullable TransactionVerification verification) {
         if (leader.isEpochEnded()) {
@@ -221,9 +221,9 @@ public final class LeaderAppender {
     }
 
     /**
-     * The marker as the log gets it. A producer that the log does not know has no transaction here, so at the limit of
-     * producers its id is left out. A batch is appended all the same: only its commit proves that no other replica can
-     * still bring records of that transaction.
+     * Removes the producer id from a marker if it would exceed the producer id limit. This is safe because an unknown
+     * producer has no open transaction in this log. The marker is still appended, because only committing it proves
+     * that no other replica can bring back records from that transaction.
      */
     private TransactionMarker withinLimit(PartitionLeader leader, TransactionMarker marker) {
         if (admitProducer(leader, marker.producerId()) == null) {

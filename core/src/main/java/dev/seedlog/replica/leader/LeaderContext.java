@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param proposals sends ISR changes to the controller
  * @param sending throttles what followers get
  * @param moved called when the high watermark of a log has advanced; waiting requests are checked at the end of the
- *     turn
+ *     event loop iteration
  */
 public record LeaderContext(int brokerId, Clock clock, LeaderAppender appender, IsrMeters isrChanges,
         BrokerRegistrations brokers, long lagNanos,

@@ -51,19 +51,26 @@ import org.slf4j.LoggerFactory;
 public final class PartitionLeader extends ServedPartition {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLeader.class);
-    /** A follower that has not failed at this log's damage for so long may be whole. It retries more often. */
+    /**
+     * How long a follower counts as corrupt after its fetch hit a corrupt range in this log. A follower that is still
+     * corrupt retries more often than this.
+     */
     private static final long KNOWN_DAMAGED_NANOS = Nanos.ofSeconds(30);
 
     private final PartitionLog log;
     private final LeaderContext context;
     private final TransactionVerifications verifications;
+    /** The ISR and follower progress. Replaced in each leader epoch. */
     private InSyncReplicas replicas;
+    /** The log end offset when this broker started to lead in the current epoch. */
     private long epochStartOffset;
     private final WaitList waiters = new WaitList();
     private final LeaderAppender appender;
     private final IsrProposer proposer;
     private final PartitionRoom room;
+    /** The latest topic configuration. */
     private TopicSettings settings;
+    /** The error for requests after the leadership has ended; null until then. */
     private @Nullable ErrorCode end;
 
     /** Starts the leader epoch. */
@@ -112,7 +119,7 @@ public final class PartitionLeader extends ServedPartition {
         return verifications;
     }
 
-    /** The rules for replicas that are short of room. */
+    /** Handles replicas that are low on disk space. */
     public PartitionRoom room() {
         return room;
     }
@@ -137,7 +144,8 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * Validates a producer's batch, assigns offsets and queues it. The end of the turn writes it.
+     * Validates a producer's batch, assigns offsets and queues it, to be written at the end of the event loop
+     * iteration.
      *
      * @param batch the records in the receive buffer, which is changed in place
      * @return {@link AppendOutcome#UNFINISHED} if the batch has to go to {@link DeferredAppends}
@@ -149,7 +157,7 @@ public final class PartitionLeader extends ServedPartition {
     /**
      * Appends a batch as {@link #append(BufferSlice, Acks, short)} does.
      *
-     * @param verification lets a transaction begin with this batch; null if the batch waited for none
+     * @param verification allows this batch to start a transaction; null if the batch needed no verification
      */
     public AppendOutcome append(BufferSlice batch, Acks acks, short produceVersion,
             @Nullable TransactionVerification verification) {
@@ -162,7 +170,8 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * The verification that a producer's records have to wait for; null if they can be appended, or rejected, at once.
+     * The transaction verification that a producer's records must wait for; null if they can be appended or rejected
+     * immediately.
      *
      * @param hasOwnEpoch whether each transaction of the producer has an epoch of its own (KIP-890, part 2)
      */
@@ -179,9 +188,10 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * Appends the marker that ends a producer's transaction. The end is certain, and visible to readers, once the high
-     * watermark is behind it. A repeated marker is not appended again: the outcome has no base offset then. If the
-     * {@link ProducerBudget} rejects an unknown producer, the marker is appended without its id.
+     * Appends the marker that ends a producer's transaction. The result is final, and visible to consumers, once the
+     * high watermark has passed the marker. A marker recognized as a duplicate is not appended again, and its outcome
+     * has no base offset. If the {@link ProducerBudget} rejects an unknown producer, the marker is appended without the
+     * producer id.
      */
     public AppendOutcome endTransaction(TransactionMarker marker) {
         return appender.endTransaction(this, marker);
@@ -204,13 +214,15 @@ public final class PartitionLeader extends ServedPartition {
         return Math.min(settings.minInsyncReplicas(), replicas.replicaCount());
     }
 
-    /** Appends a marker again that was committed once, and then lost with the end of the log. */
+    /** Re-appends a committed transaction marker that was lost along with the end of the log. */
     public void restoreMarker(ProducerEntry producer, boolean isCommit) {
         appender.appendMarker(this, new TransactionMarker(producer.producerId(), producer.epoch(), isCommit,
                 Math.max(0, producer.coordinatorEpoch()), 0));
     }
 
-    /** Asks the {@link ProducerBudget} before a coordinator appends for a producer. Returns the rejection. */
+    /**
+     * Checks the {@link ProducerBudget} before a coordinator appends for a producer. Returns the rejection, or null.
+     */
     public @Nullable AppendOutcome admitProducer(long producerId) {
         return appender.admitProducer(this, producerId);
     }
@@ -229,7 +241,10 @@ public final class PartitionLeader extends ServedPartition {
         return log.readForFollower(offset, maxBytes, minOneBatch);
     }
 
-    /** A follower has asked for records that this log cannot read, so it lacks them or repairs its own log. */
+    /**
+     * Records that a follower requested records that are corrupt in this log. The follower is either missing those
+     * records or repairing its own copy.
+     */
     public void onFollowerMetDamage(int brokerId) {
         FollowerProgress follower = replicas.follower(brokerId);
         if (follower != null && log.config().compacts()) {
@@ -237,13 +252,13 @@ public final class PartitionLeader extends ServedPartition {
         }
     }
 
-    /** Whether a follower may be in the ISR although it is not whole, because it has deferred its repair. */
+    /** Whether a follower may be corrupt even though it is in the ISR, because it has deferred its repair. */
     public boolean isKnownDamaged(int brokerId) {
         FollowerProgress follower = replicas.follower(brokerId);
         return follower != null && follower.hasMetDamage(context.nowNanos(), KNOWN_DAMAGED_NANOS);
     }
 
-    /** Whether another ISR member may be whole, and so can serve the records that this log cannot read. */
+    /** Whether another ISR member may be intact, and so can serve the records that this log cannot read. */
     public boolean hasUndamagedFollower() {
         for (FollowerProgress follower : replicas.followers()) {
             if (replicas.isCommitted(follower.brokerId()) && !isKnownDamaged(follower.brokerId())) {
@@ -302,7 +317,10 @@ public final class PartitionLeader extends ServedPartition {
                 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.NONE;
     }
 
-    /** Whether this broker's metadata has a follower's current process, and so all that its earlier ones had seen. */
+    /**
+     * Whether this broker's metadata contains the follower's current registration, and therefore all metadata that the
+     * follower saw before it restarted.
+     */
     public boolean knowsProcess(int brokerId, long brokerEpoch) {
         return brokerEpoch >= 0 && brokerEpoch == context.brokers().epoch(brokerId);
     }
@@ -468,9 +486,9 @@ public final class PartitionLeader extends ServedPartition {
     }
 
     /**
-     * Advances the high watermark to the smallest end offset of the maximal ISR, if that has {@code
-     * min.insync.replicas} members. It never decreases, even if records below it are not known to be flushed since a
-     * restart.
+     * Advances the high watermark to the smallest end offset of the maximal ISR, if the committed ISR has at least
+     * {@code min.insync.replicas} members. It never decreases, even if records below it are not known to be flushed
+     * since a restart.
      *
      * @return true if it advanced
      */

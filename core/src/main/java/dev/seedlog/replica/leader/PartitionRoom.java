@@ -14,15 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides at a leader what happens when replicas are {@linkplain DirectorySpace#isShort short of room}. Followers say
- * so in their fetches.
+ * Decides how a leader handles replicas that are {@linkplain DirectorySpace#isShort low on disk space}. Followers
+ * report that condition in their fetch requests.
  *
- * <p>If {@code min.insync.replicas} members of the ISR have room, the others leave it. A follower then gets offsets but
- * no records, so it still applies deletions. The leader resigns last, so that its successor has room.
+ * <p>If at least {@code min.insync.replicas} ISR members have enough space, the other members leave the ISR. A removed
+ * follower receives offsets but no records, so it still applies deletions. The leader resigns last, which ensures that
+ * its successor has enough space.
  *
- * <p>Otherwise the ISR stays as it is, and producers are rejected. A smaller ISR would stop the high watermark, and
- * with it transaction markers and retention. For example, with three replicas and a minimum of two, the first one that
- * runs short leaves. The second one stays, and the producers wait for it.
+ * <p>Otherwise the ISR stays unchanged and Produce requests are rejected. Shrinking the ISR would stop the high
+ * watermark, which would also block transaction markers and retention. For example, with three replicas and a minimum
+ * of two, the first replica to run low leaves the ISR. The second replica to run low stays, and producers must wait
+ * until space is freed.
  */
 public final class PartitionRoom {
 
@@ -31,7 +33,7 @@ public final class PartitionRoom {
     private final PartitionLeader leader;
     private final PartitionLog log;
     private final LeaderContext context;
-    /** Spares the appends of most partitions a look at each follower. */
+    /** Set once any follower has been low on disk space. Until then, appends skip the per-follower check. */
     private boolean hasHadShortFollower;
 
     PartitionRoom(PartitionLeader leader, PartitionLog log, LeaderContext context) {
@@ -40,7 +42,7 @@ public final class PartitionRoom {
         this.context = context;
     }
 
-    /** Records the directory that a follower's fetch names as short of room, or null. */
+    /** Records the log directory that a follower's fetch reports as low on disk space; null if there is none. */
     public void onFetch(int brokerId, @Nullable String shortDirectory) {
         hasHadShortFollower |= shortDirectory != null;
         FollowerProgress follower = hasHadShortFollower ? replicas().follower(brokerId) : null;
@@ -55,8 +57,8 @@ public final class PartitionRoom {
     }
 
     /**
-     * Whether a follower gets no records and stays out of the ISR. A short follower may join an ISR that is too small,
-     * if it has all committed records.
+     * Whether a follower gets no records and stays out of the ISR because it is low on disk space. Such a follower may
+     * still join an ISR that is below the minimum size, if it has all committed records.
      */
     public boolean isPaused(int brokerId) {
         FollowerProgress follower = hasHadShortFollower ? replicas().follower(brokerId) : null;
@@ -64,7 +66,9 @@ public final class PartitionRoom {
                 && (leader.hasMinInsyncReplicas() || follower.endOffset() < log.highWatermark());
     }
 
-    /** Resigns if this replica is short of room, and all other ISR members have room. Called until it has effect. */
+    /**
+     * Resigns if the leader is the only ISR member that is low on disk space. Called repeatedly until it takes effect.
+     */
     public void handOverIfShort() {
         if (!log.space().isShort() || InternalTopics.contains(log.partition().topic()) || !mayChangeIsr()
                 || membersWithRoom() < replicas().committedCount() - 1) {
@@ -101,7 +105,7 @@ public final class PartitionRoom {
         return null;
     }
 
-    /** The rejection of producers while too few replicas have room; otherwise null. */
+    /** The error for producers while too few replicas have enough disk space; otherwise null. */
     @Nullable AppendOutcome shortage(Acks acks) {
         if (!hasHadShortFollower && !log.space().isShort() || haveEnoughRoom()) {
             return null;
@@ -113,7 +117,7 @@ public final class PartitionRoom {
         return follower == null ? null : rejection(follower.brokerId(), requireNonNull(follower.shortDirectory()));
     }
 
-    /** Takes room for a producer's batch. Returns the rejection if there is none. */
+    /** Reserves disk space for a produced batch. Returns the rejection, or null on success. */
     @Nullable AppendOutcome admit(int sizeBytes, Acks acks) {
         AppendOutcome shortage = shortage(acks);
         return shortage != null || log.space().tryTake(sizeBytes) ? shortage
@@ -130,7 +134,7 @@ public final class PartitionRoom {
         return leader.replicas();
     }
 
-    /** Receives the result of a resignation. The metadata ends the leadership. */
+    /** Logs the result of a resignation. The leadership ends when the metadata change arrives. */
     private final class Resignation implements IsrResponse {
 
         @Override

@@ -5,8 +5,8 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.function.Consumer;
 
 /**
- * Waits until the controller has confirmed that this broker still leads a partition. A deposed leader that does not
- * know it yet may lack the records of its successor.
+ * Waits until the controller has confirmed that this broker still leads a partition. A leader that has been replaced
+ * without knowing it may be missing records that its successor has accepted.
  */
 public final class PendingLeadershipCheck extends PendingParts<PendingLeadershipCheck.Check> {
 

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that waits for several partitions. Each one is finished once: immediately, when it has reached the
- * requested offset, when its leader epoch ends, or at the request's timeout. The request is complete when all are
- * finished.
+ * A request that waits on several partitions, like a delayed operation in Kafka. Each partition finishes exactly once:
+ * immediately, when it reaches the requested offset, when the leadership ends, or when the request times out. The
+ * request completes when all partitions have finished.
  *
  * @param <P> the state of one partition
  */
@@ -71,7 +71,7 @@ abstract class PendingParts<P extends PendingParts.Part> {
         return part;
     }
 
-    /** Starts to wait, after all partitions were added. Completes at once if none has to wait. */
+    /** Starts waiting, after all partitions have been added. Completes immediately if no partition has to wait. */
     public void begin(Timers timers, long timeoutNanos) {
         for (P part : parts) {
             if (part.error() == ErrorCode.NONE) {
@@ -101,7 +101,10 @@ abstract class PendingParts<P extends PendingParts.Part> {
         }
     }
 
-    /** Waits for one partition, so that its progress costs the same in a request with thousands of others. */
+    /**
+     * Waits for one partition, so that handling a change takes constant time even in a request with thousands of
+     * partitions.
+     */
     private final class PartWaiter implements Waiter {
         private final P part;
 
@@ -132,7 +135,7 @@ abstract class PendingParts<P extends PendingParts.Part> {
 
     /** A partition was not finished in time. */
     void expired(Part part) {
-        // Requests that are not counted do nothing.
+        // Overridden by requests that count their timeouts.
     }
 
     private void onTimeout() {
@@ -171,7 +174,10 @@ abstract class PendingParts<P extends PendingParts.Part> {
         requireNonNull(then).run();
     }
 
-    /** Lets go of the request, because a partition may keep its finished waiters until it changes. */
+    /**
+     * Drops the references to the request, because finished waiters may stay in a partition's wait list until it
+     * changes.
+     */
     private void end() {
         onComplete = null;
         parts = List.of();

@@ -14,7 +14,7 @@ import dev.seedlog.replica.metrics.TopicMeter;
 /** Counts the appends of producers and why they failed. */
 final class ProduceMetrics {
 
-    /** In every format. A rejected batch may end before its header does. */
+    /** The position of the magic byte in every message format. A rejected batch may be shorter than its header. */
     private static final int MAGIC_AT = RecordBatch.SIZE_UP_TO_MAGIC_BYTES - 1;
 
     private static final double MS_PER_MICRO = 1e-3;
@@ -75,7 +75,7 @@ final class ProduceMetrics {
             case CORRUPT_MESSAGE -> topics.mark(topic, TopicMeter.INVALID_CRC, 1);
             case NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, RECORD_LIST_TOO_LARGE,
                     KAFKA_STORAGE_ERROR -> {
-                // As in Kafka, not a failure: the client has to expect it.
+                // As in Kafka, these errors are expected and do not count as failures.
             }
             case INVALID_RECORD -> {
                 topics.mark(topic, causeOf(batch, outcome), 1);

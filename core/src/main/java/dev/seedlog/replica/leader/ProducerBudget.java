@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the producer ids that the logs of a shard keep (KIP-936). At the limit, partitions with more than an equal
- * share reject new producer ids until old ones expire. So a client cannot lock out the producers of other partitions.
- * Known producers, followers and recovery are never rejected.
+ * Limits the number of producer ids that a shard's logs track (KIP-936). At the limit, a partition that uses more than
+ * an equal fraction of the budget rejects new producer ids until old ids expire. A client therefore cannot lock out
+ * producers of other partitions. The limit never applies to known producers, replication or recovery.
  */
 public final class ProducerBudget {
     /** The heap that a producer takes in a partition, with its last five batches. */
@@ -32,12 +32,12 @@ public final class ProducerBudget {
     private final RepeatedEvents warnings = new RepeatedEvents(LOG::warn);
     private Supplier<List<ProducerStates>> logs = List::of;
     private long nextCountNanos = Long.MIN_VALUE;
-    /** The last count, plus those admitted since. */
+    /** The number of producers at the last count, plus the producers admitted since. */
     private long producers;
     private int logCount;
     private long rejections;
 
-    /** Creates the budget with this shard's share of {@code seedlog.producer.state.max.bytes}. */
+    /** Creates the budget with this shard's portion of {@code seedlog.producer.state.max.bytes}. */
     public ProducerBudget(long maxBytes, Clock clock) {
         this.maxProducers = Math.max(1, maxBytes / PRODUCER_BYTES);
         this.clock = clock;

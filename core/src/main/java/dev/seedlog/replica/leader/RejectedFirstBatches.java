@@ -5,8 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Keeps the order of idempotent producers whose first batch was rejected for lack of room. A log accepts any sequence
- * of a producer that it does not know. So when room returns, a later batch in flight could overtake the retry.
+ * Preserves ordering for an idempotent producer whose first batch was rejected because disk space or memory was low. A
+ * log accepts any sequence number from an unknown producer. Without this check, a later in-flight batch could be
+ * accepted ahead of the retry once the shortage ends.
  */
 final class RejectedFirstBatches {
 
@@ -25,7 +26,10 @@ final class RejectedFirstBatches {
         }
     }
 
-    /** Whether a batch overtakes no rejected one. Then its producer is forgotten here, because the log will know it. */
+    /**
+     * Returns false if the batch would overtake a rejected batch. Otherwise forgets the producer, because the log will
+     * track its sequence numbers from now on.
+     */
     boolean admit(PartitionLeader leader, RecordBatch batch) {
         if (sequences.isEmpty() || !isOfUnknownProducer(leader, batch)) {
             return true;
@@ -42,7 +46,7 @@ final class RejectedFirstBatches {
         return batch.hasProducerId() && !leader.log().producers().isKnown(batch.producerId());
     }
 
-    /** In another leader epoch, another broker may have accepted the retry. */
+    /** The key includes the leader epoch, because after a leader change another broker may have accepted the retry. */
     private static String keyOf(PartitionLeader leader, RecordBatch batch) {
         return leader.log().topicId() + "/" + leader.log().partition().partition() + "/" + leader.leaderEpoch() + "/"
                 + batch.producerId() + "/" + batch.producerEpoch();

@@ -37,7 +37,7 @@ public record TransactionMarker(long producerId, short producerEpoch, boolean is
                 .transactional(true);
         builder.appendControl(timestampMs, isCommit ? ControlRecordType.COMMIT : ControlRecordType.ABORT,
                 new EndTransactionMarker(coordinatorEpoch).toSlice());
-        // It is written at the turn's end, and another batch may be built before that.
+        // Copy the batch, because the builder may be reused before the queued append is written.
         return BufferSlice.of(builder.build().toByteArray());
     }
 }

@@ -9,12 +9,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The question whether a partition belongs to a producer's open transaction (KIP-890). The transaction coordinator is
- * asked before the first batch of a transaction in a partition. This batch and those after it wait here, in order.
+ * Verifies that a partition has been added to a producer's open transaction (KIP-890). The leader checks with the
+ * transaction coordinator before appending the transaction's first batch to the partition. That batch and any later
+ * batches wait here, in order.
  *
- * <p>A verification lasts until the marker of its transaction, which voids it: a batch that still waits would otherwise
- * open a transaction that no marker ends (KAFKA-14884). With an epoch for each transaction, the marker of the previous
- * one does not void it (KAFKA-18575).
+ * <p>The transaction's marker invalidates the verification. Otherwise a waiting batch could start a hanging transaction
+ * that no marker ever ends (KAFKA-14884). If each transaction has its own producer epoch, the previous transaction's
+ * marker does not invalidate the verification (KAFKA-18575).
  */
 public final class TransactionVerification {
 
@@ -25,7 +26,7 @@ public final class TransactionVerification {
     private final List<Consumer<ErrorCode>> waiting = new ArrayList<>(1);
     private int firstSequence;
     private boolean isAsked;
-    /** The error for all batches that still have this verification; NONE until it is void. */
+    /** The error for batches that still hold this verification; NONE until it is invalidated. */
     private ErrorCode voidedWith = ErrorCode.NONE;
 
     /**
@@ -88,7 +89,7 @@ public final class TransactionVerification {
         return isAsked;
     }
 
-    /** Voids this verification with a retriable error, so that its batches are verified again. */
+    /** Invalidates this verification with a retriable error, so that its batches are verified again. */
     void discard() {
         voidWith(ErrorCode.NOT_ENOUGH_REPLICAS);
     }
@@ -114,9 +115,10 @@ public final class TransactionVerification {
     }
 
     /**
-     * Why the first batch of the transaction cannot be appended though the coordinator agrees; null if it can. A batch
-     * before it may have been rejected and is sent again. Where the transaction has its own epoch, sequences begin at 0
-     * (KAFKA-18202). The log checks the sequences of a known producer, whose lowest one may be a delayed duplicate.
+     * Returns the error for a transaction's first batch after the coordinator has approved it; null if the batch can be
+     * appended. The batch must not overtake an earlier batch that was rejected and will be retried. If the transaction
+     * has its own epoch, sequence numbers start at 0 (KAFKA-18202). For a known producer the log checks the sequence
+     * instead, because the lowest sequence seen here may belong to a delayed duplicate.
      */
     @Nullable ErrorCode rejectionOf(RecordBatch batch, boolean isProducerKnown) {
         if (voidedWith != ErrorCode.NONE) {

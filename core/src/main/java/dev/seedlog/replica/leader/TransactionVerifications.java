@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verifications of a partition, one for each producer, each from the first batch of a transaction to its marker.
- * No marker follows if the coordinator was unavailable and the producer gives up, so the oldest ones are evicted.
+ * Tracks a partition's transaction verifications, one per producer, from a transaction's first batch until its marker.
+ * The oldest entries are evicted, because no marker arrives if the coordinator was unavailable and the producer stopped
+ * retrying.
  */
 final class TransactionVerifications {
 
@@ -48,12 +49,15 @@ final class TransactionVerifications {
         return known;
     }
 
-    /** A verification that waits for the coordinator stays, so that a burst of producers makes progress. */
+    /**
+     * Evicts the oldest entries. Entries that are waiting for the coordinator stay, so that a burst of producers makes
+     * progress.
+     */
     private static void makeRoom(Map<Long, TransactionVerification> verifications) {
         while (verifications.size() >= MAX_VERIFICATIONS) {
             TransactionVerification oldest = verifications.values().iterator().next();
             if (oldest.isAsked()) {
-                // It moves to the end, so that it does not shield the others.
+                // Move the entry to the end, so that it does not block the eviction of other entries.
                 verifications.remove(oldest.producerId());
                 verifications.put(oldest.producerId(), oldest);
                 return;
@@ -73,7 +77,7 @@ final class TransactionVerifications {
             return;
         }
         if (known.hasOwnEpoch() && !marker.raisesEpoch() && marker.producerEpoch() == known.producerEpoch()) {
-            // The client mixes both protocols, so the marker may be that of this transaction or of the previous one.
+            // The client mixes both protocols, so the marker may belong to this transaction or to the previous one.
             known.discard();
         } else {
             known.onTransactionEnded(marker.producerEpoch());

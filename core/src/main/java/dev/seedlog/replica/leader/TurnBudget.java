@@ -11,12 +11,14 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the work that requests do in one turn of a shard, so that no request delays the others for long. Work is
- * counted in the units of {@code RecordWork}, and a slice is {@code seedlog.turn.max.work} of them.
+ * Limits the work that requests do in one iteration (a "turn") of a shard's event loop, so that an expensive request
+ * cannot delay the others for long. Work is measured in {@code RecordWork} units, and a <i>slice</i> is
+ * {@code seedlog.turn.max.work} units.
  *
- * <p>A step of a request, such as the validation of one batch, is attempted at once unless the turn has spent its
- * slice. An attempt is given up after a slice. The step then starts again and gets one slice in each turn. Only one
- * step at a time does so, because it keeps its codecs between turns. Tasks that wait take turns after each step.
+ * <p>A request step, such as validating one batch, is attempted immediately unless the iteration has already used up
+ * its slice. If the attempt needs more than one slice, it is abandoned. The step then restarts and runs incrementally,
+ * at most one slice per iteration. Only one step runs incrementally at a time, because it holds its compression codecs
+ * between iterations. Waiting tasks are scheduled round-robin, one step at a time.
  */
 public final class TurnBudget {
     /** Work takes no time in the simulator. This delay lets other events happen while tasks wait. */
@@ -32,17 +34,17 @@ public final class TurnBudget {
     private long deferrals;
     private boolean wasSliceLast;
 
-    /** The next need of a task. */
+    /** What a task needs next. */
     public enum Progress {
-        /** Nothing: it has ended. */
+        /** The task has finished. */
         COMPLETE,
-        /** An attempt at its next step. */
+        /** The task is ready to attempt its next step. */
         NEXT_STEP,
-        /** A slice for its current step. */
+        /** The task needs another slice for its current step. */
         NEXT_SLICE
     }
 
-    /** Work of requests that continues in later turns. */
+    /** Request processing that continues in later event loop iterations. */
     public interface Task {
         /** Attempts the next step with the shard's codecs. */
         Progress attempt();
@@ -50,7 +52,7 @@ public final class TurnBudget {
         /** Does a slice of the current step with {@code Codecs.second()}. */
         Progress slice();
 
-        /** Drops the memory of its current step, because the client of its request has disconnected. */
+        /** Releases the current step's memory, because the client has disconnected. */
         default void cancel() {
         }
     }
@@ -67,17 +69,17 @@ public final class TurnBudget {
         return sliceWork;
     }
 
-    /** Whether further steps have to wait for a later turn. */
+    /** Whether additional steps must wait for a later iteration. */
     public boolean isSpent() {
         return spentWork >= sliceWork;
     }
 
-    /** Counts work of this turn. */
+    /** Charges work to the current iteration. */
     public void spend(long work) {
         spentWork += work;
     }
 
-    /** Continues a task in later turns, unless it is complete. */
+    /** Continues a task in later iterations, unless it is complete. */
     public void defer(Task task, Progress progress) {
         if (progress != Progress.COMPLETE) {
             (progress == Progress.NEXT_STEP ? attempts : sliced).add(task);
@@ -95,7 +97,7 @@ public final class TurnBudget {
         }
     }
 
-    /** Keeps the place of a task in the queue, but not its request after a disconnection. */
+    /** Wraps a queued task, so that its request can be released on disconnection without searching the queue. */
     private static final class RequestTask implements Task {
         private @Nullable Task task;
 
@@ -149,7 +151,7 @@ public final class TurnBudget {
         }
     }
 
-    /** Begins the count for the next turn. */
+    /** Resets the budget for the next iteration. */
     public void endTurn() {
         spentWork = 0;
     }
@@ -161,7 +163,7 @@ public final class TurnBudget {
         sliced.clear();
     }
 
-    /** Reports how many tasks wait, and how often one had to. */
+    /** Reports the number of waiting tasks and the total number of deferrals. */
     public void report(MetricReport report) {
         report.gauge(BudgetMetrics.name("Waiting", "turn-work"), attempts.size() + sliced.size());
         report.gauge(BudgetMetrics.name("Deferrals", "turn-work"), deferrals);

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The traffic of clients and followers with the topics of a shard ({@code kafka.server:type=BrokerTopicMetrics}). */
+/** Measures client and replication traffic for a shard's topics ({@code kafka.server:type=BrokerTopicMetrics}). */
 public final class BrokerTopicMetrics {
 
     private static final TopicMeter[] METERS = TopicMeter.values();
@@ -31,13 +31,13 @@ public final class BrokerTopicMetrics {
         }
     }
 
-    /** Counts something for a topic that exists. */
+    /** Updates a meter for an existing topic. */
     public void mark(String topic, TopicMeter meter, long count) {
         mark(topic, meter, count, EXISTS);
     }
 
     /**
-     * Counts something for a topic that may have been deleted meanwhile. A deleted topic has no metrics.
+     * Updates a meter for a topic that may have been deleted meanwhile. A deleted topic has no metrics.
      *
      * @param exists called only for a topic without metrics
      */
@@ -79,13 +79,13 @@ public final class BrokerTopicMetrics {
         added.removeIf(partition -> partition.topic().equals(topic));
     }
 
-    /** Reports the topics, together and one by one. */
+    /** Reports the totals and the per-topic metrics. */
     public void report(MetricReport report) {
         all.report(report);
         byTopic.values().forEach(topic -> topic.report(report));
     }
 
-    /** The counters of a topic, or of all. They exist from the first event on. */
+    /** The meters for one topic or for all topics. Each meter is created on first use. */
     private final class Counts {
         private final @Nullable String topic;
         private final Meter[] meters = new Meter[METERS.length];

@@ -12,29 +12,29 @@ public enum TopicMeter {
     BYTES_REJECTED("BytesRejectedPerSec", "bytes", true),
     /** Appends for producers, one for each partition in a request. */
     TOTAL_PRODUCE_REQUESTS("TotalProduceRequestsPerSec", "requests", true),
-    /** Those that failed, unless the client had to expect it, as after a change of the leader. */
+    /** Failed appends, excluding expected errors such as those after a leader change. */
     FAILED_PRODUCE_REQUESTS("FailedProduceRequestsPerSec", "requests", true),
-    /** Records in batches that the topic stores in another way, such as with another compression. */
+    /** Records in batches that had to be converted, for example to another compression type. */
     PRODUCE_CONVERSIONS("ProduceMessageConversionsPerSec", "requests", true),
     /** Reads for consumers and followers, one for each partition in a fetch. */
     TOTAL_FETCH_REQUESTS("TotalFetchRequestsPerSec", "requests", true),
-    /** Those that failed because a log is damaged. */
+    /** Reads that failed because a log is corrupt. */
     FAILED_FETCH_REQUESTS("FailedFetchRequestsPerSec", "requests", true),
     /** Reads for members of share groups, one for each partition that had records. */
     TOTAL_SHARE_FETCH_REQUESTS("TotalShareFetchRequestsPerSec", "requests", true),
-    /** Those that failed because a log is damaged. */
+    /** Share group reads that failed because a log is corrupt. */
     FAILED_SHARE_FETCH_REQUESTS("FailedShareFetchRequestsPerSec", "requests", true),
-    /** Acknowledgements of members of share groups, one for each partition in a request. */
+    /** Share group acknowledgements, one for each partition in a request. */
     TOTAL_SHARE_ACKNOWLEDGEMENT_REQUESTS("TotalShareAcknowledgementRequestsPerSec", "requests", true),
-    /** Those that failed, such as after the lock had expired. */
+    /** Share group acknowledgements that failed, for example because the acquisition lock had expired. */
     FAILED_SHARE_ACKNOWLEDGEMENT_REQUESTS("FailedShareAcknowledgementRequestsPerSec", "requests", true),
     /** Bytes that this broker fetched from leaders. */
     REPLICATION_BYTES_IN("ReplicationBytesInPerSec", "bytes", false),
     /** Bytes that followers fetched. */
     REPLICATION_BYTES_OUT("ReplicationBytesOutPerSec", "bytes", false),
-    /** Of {@link #REPLICATION_BYTES_IN}, those of replicas that a reassignment adds. */
+    /** The part of {@link #REPLICATION_BYTES_IN} for replicas that a reassignment is adding. */
     REASSIGNMENT_BYTES_IN("ReassignmentBytesInPerSec", "bytes", false),
-    /** Of {@link #REPLICATION_BYTES_OUT}, those of replicas that a reassignment adds. */
+    /** The part of {@link #REPLICATION_BYTES_OUT} for replicas that a reassignment is adding. */
     REASSIGNMENT_BYTES_OUT("ReassignmentBytesOutPerSec", "bytes", false),
     /** Batches with records without a key for a compacted topic. */
     NO_KEY_COMPACTED("NoKeyCompactedTopicRecordsPerSec", "requests", false),

@@ -1,4 +1,4 @@
-/** The metrics of the partitions of this broker. */
+/** Topic traffic and ISR change metrics for a broker's partitions. */
 @NullMarked
 package dev.seedlog.replica.metrics;
 

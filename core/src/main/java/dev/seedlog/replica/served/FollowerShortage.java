@@ -9,7 +9,9 @@ import dev.seedlog.wire.message.FetchRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of the {@link ShortageField}, with which a follower says that it is short of room. */
+/**
+ * Reads and writes the {@link ShortageField}, the Fetch field in which a follower reports that it is low on disk space.
+ */
 public final class FollowerShortage {
 
     /** Fetch sessions keep the field, so only the end of a longer path is sent. */
@@ -18,7 +20,10 @@ public final class FollowerShortage {
     private FollowerShortage() {
     }
 
-    /** The tagged fields with which a follower fetches for a log. Internal topics may use the reserve. */
+    /**
+     * The tagged fields for a follower's fetch. Internal topics report no shortage, because they may use the disk
+     * reserve.
+     */
     public static List<UnknownTaggedField> of(PartitionLog log) {
         return log.space().isShort() && !InternalTopics.contains(log.partition().topic())
                 ? fields(log.space().directory()) : List.of();
@@ -30,7 +35,7 @@ public final class FollowerShortage {
         return directory == null ? List.of() : fields(directory);
     }
 
-    /** The follower's log directory, for error messages; null unless it is short of room. */
+    /** The follower's log directory, for error messages; null unless it is low on disk space. */
     public static @Nullable String directoryIn(FetchRequest.FetchPartition partition) {
         ShortageField field = ShortageField.in(partition);
         return field == null ? null : field.directory();

@@ -12,16 +12,19 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of the {@link ProducersField}: the producer snapshot at the start of a leader's local log. */
+/**
+ * Reads and writes the {@link ProducersField}, the ListOffsets response field that gives a follower the producer
+ * snapshot at the leader's local log start offset.
+ */
 public final class LocalStartProducers {
 
-    /** At least 4,500 producers. A larger snapshot would delay the fetches on the same connection. */
+    /** Fits at least 4,500 producers. A larger snapshot would delay the fetches on the same connection. */
     private static final int MAX_BYTES = 1024 * 1024;
 
     private LocalStartProducers() {
     }
 
-    /** The field for the start of a local log; none if it has no snapshot there, or too large a one. */
+    /** The field for a log's local start offset; empty if the snapshot is missing or too large. */
     public static List<UnknownTaggedField> of(PartitionLog log) {
         ProducerSnapshot producers = new LocalTier(log).producersAt(log.logStartOffset());
         return producers == null || producers.bytes().length > MAX_BYTES ? List.of()

@@ -34,7 +34,7 @@ public abstract class ServedPartition {
     }
 
     /**
-     * The end of what a reader may see.
+     * The first offset that a consumer may not read.
      *
      * @param committedOnly whether the reader uses read_committed
      */
@@ -43,7 +43,8 @@ public abstract class ServedPartition {
     }
 
     /**
-     * Finds batches in memory. Cold ones are prefetched, which wakes the waiting fetches.
+     * Reads batches that are in memory. Other batches are prefetched, and waiting fetches are woken when they are
+     * loaded.
      *
      * @param committedOnly whether the reader uses read_committed, and stops at the last stable offset
      * @throws dev.seedlog.log.file.LogDirectoryOffline if the log's directory is offline

@@ -7,8 +7,8 @@ import dev.seedlog.metric.MetricValue;
 import dev.seedlog.metric.RecentRate;
 
 /**
- * A token bucket for bytes. A fetch may take more than the budget, because its size is not known before; the excess is
- * a debt that later time pays off. Unused budget is saved up to a limit.
+ * A token bucket that limits a byte rate. A fetch may overdraw the bucket, because its size is not known in advance;
+ * the resulting debt is repaid as the bucket refills. Unused tokens accumulate up to a limit.
  */
 public final class ByteBudget {
 
@@ -42,7 +42,7 @@ public final class ByteBudget {
         this.taken = new RecentRate(RATE_WINDOW_NANOS, clock.nanoTime());
     }
 
-    /** Sets the rate. A debt remains. */
+    /** Sets the rate. Existing debt carries over unless the limit is removed. */
     public void limit(double newBytesPerSecond) {
         payOff();
         boolean begins = !isLimited();

@@ -42,7 +42,7 @@ public final class ReplicationThrottle {
         apportion();
     }
 
-    /** Sets this shard's share of the node's rate, from 0 to 1. */
+    /** Sets this shard's fraction of the node's rate, from 0 to 1. */
     public void share(double newShare) {
         share = newShare;
         apportion();

@@ -20,7 +20,7 @@ record ThrottledPartitions(boolean all, Set<Integer> numbers) {
         for (String item : list.split(",")) {
             String replica = item.trim();
             int colon = replica.indexOf(':');
-            // Longer numbers are no valid partitions.
+            // A longer number is not a valid partition.
             if (colon > 0 && colon <= MAX_DIGITS && replica.substring(colon + 1).equals(String.valueOf(brokerId))) {
                 numbers.add(Integer.parseInt(replica.substring(0, colon)));
             }

@@ -1,10 +1,11 @@
 /**
- * Throttles the replication of partitions that are being moved (KIP-73).
+ * Throttles replication during partition reassignments (KIP-73).
  *
- * <p>While the rate is exceeded, a leader sends throttled followers no records, and a follower excludes throttled
- * partitions from its fetches. In-sync replicas are never throttled, but their bytes count. Bytes above the rate are a
- * debt that later time pays off, so low rates hold as well; Kafka forgets them after some windows. Each shard gets a
- * part of the node's rate, in proportion to its partitions that are still being copied.
+ * <p>While the rate is exceeded, a leader sends no records to throttled followers, and a follower excludes throttled
+ * partitions from its fetches. In-sync replicas are never throttled, but their traffic counts towards the rate. Excess
+ * bytes are carried forward until they are paid off, so even low rates are enforced; Kafka forgets the excess after a
+ * few quota windows. Each shard gets a fraction of the node's rate, proportional to the number of its partitions that
+ * are still catching up.
  */
 @NullMarked
 package dev.seedlog.replica.throttle;
