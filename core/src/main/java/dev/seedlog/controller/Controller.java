@@ -46,8 +46,13 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controller: a replicated machine on {@code __cluster_metadata} with the latest image and the broker sessions.
- * Each API has a handler with a {@link ControllerCall}.
+ * The cluster controller, like Kafka's QuorumController: a replicated state machine on the {@code __cluster_metadata}
+ * log. It holds the latest metadata image and the broker sessions, and runs periodic tasks such as fencing and leader
+ * elections.
+ *
+ * <p>Each API has a handler, described by a {@link ControllerCall}. A handler does not modify the image. It returns a
+ * {@link Decision}, which contains the records to append and the response, and {@link #apply} updates the image from
+ * those records.
  */
 public final class Controller implements ReplicatedMachine<MetadataRecord>, ControllerState {
 
@@ -96,7 +101,7 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
         this.balancer = new Balancer(this);
     }
 
-    /** The command for a request. It has a user unless a node or an administrator has sent it. */
+    /** Builds the command for a request, attributed to the user unless a node or an administrator sent it. */
     public <Q extends WireMessage, A extends WireMessage> Command<MetadataRecord, A> command(
             ControllerCall<Q, A> call, Q request, short version) {
         RequestContext context = call.client();
@@ -269,8 +274,8 @@ public final class Controller implements ReplicatedMachine<MetadataRecord>, Cont
     }
 
     /**
-     * Names the quorum's previous leader before this controller becomes active. If that node is a broker too, the time
-     * that the quorum waits for a silent leader counts towards its session.
+     * Records the quorum's previous leader before this controller becomes active. If that node is also a broker, the
+     * time that the quorum waited for it counts towards its session timeout.
      *
      * @param nodeId -1 if it is unknown, or this node
      */

@@ -23,32 +23,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves replicas until the cluster has reached its goals. It is a part of the active controller.
+ * Reassigns partitions until the cluster meets the operator's goals. The balancer runs in the active controller.
  *
- * <p>An operator's request only records a goal in the metadata ({@link BalancerImage}), such as "empty broker 4". The
- * balancer then repeats one step, which compares the cluster with the goals:
+ * <p>An operator's request only records a goal in the metadata ({@link BalancerImage}), such as "decommission broker
+ * 4". The balancer then runs a reconciliation loop. Each step compares the cluster with the goals and does the
+ * following:
  *
  * <ol>
- *   <li>It forgets the reassignments that have ended, and begins the next ones of its plan ({@link Reassignments}).
- *   <li>It sets and removes their throttles ({@link Throttles}).
- *   <li>It removes the goals that are reached, and unregisters emptied brokers ({@link GoalCompletion}).
- *   <li>It asks for a new plan if the goals or the brokers have changed, or the plan is used up ({@link PlanQueue}).
+ *   <li>Stops tracking finished reassignments, and starts the next planned reassignments ({@link Reassignments}).
+ *   <li>Sets and removes their replication throttles ({@link Throttles}).
+ *   <li>Removes completed goals, and unregisters drained brokers ({@link GoalCompletion}).
+ *   <li>Requests a new plan if the goals or brokers have changed, or the plan is exhausted ({@link PlanQueue}).
  * </ol>
  *
- * <p>The records of a step are one batch, and a step depends on no earlier one. So a failover loses only the plan, and
- * a deleted topic or an operator's own reassignment is just another state to start from.
+ * <p>Each step writes its records in a single batch and does not depend on earlier steps. A controller failover
+ * therefore loses only the plan, and a deleted topic or a manual reassignment needs no special handling.
  *
- * <p>Invariant: each reassignment and each throttle that the balancer has set is noted in the metadata, by the batch
- * that has set it. The balancer changes no others.
+ * <p>Invariant: the batch that starts a reassignment or sets a throttle also records that the balancer owns it. The
+ * balancer never changes reassignments or throttles that it does not own.
  */
 public final class Balancer implements BalancerRequests {
     /** The time between two steps while the metadata stays the same. */
     static final long IDLE_STEP_NANOS = Nanos.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
-    /** The time between two steps while it changes. */
+    /** The time between two steps while the metadata is changing. */
     private static final long STEP_NANOS = Nanos.ofMillis(100);
-    /** A move is stalled after so many session timeouts without a gain. */
+    /** A reassignment counts as stalled after this many session timeouts without progress. */
     private static final int STALL_SESSIONS = 6;
 
     private final ControllerState controller;

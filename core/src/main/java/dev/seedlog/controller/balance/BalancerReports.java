@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes plans and the status for clients. Long lists are cut, and their totals kept. */
+/** Encodes the balancer's plans and status for clients. Long lists are truncated, but their totals stay accurate. */
 final class BalancerReports {
     private static final int MAX_PLANNED_MOVES = 10_000;
     private static final int MAX_STALLS = 100;
@@ -51,7 +51,7 @@ final class BalancerReports {
         return condition.label() + (hidesDown ? ", down" : "");
     }
 
-    /** The response to a request that moves no replica. Its elections count as moves. */
+    /** The response to a request that reassigns no replica. Leader elections are counted in place of reassignments. */
     static AlterPartitionReassignmentsResponse withoutMoves(Maintenance maintenance, List<String> otherNotes) {
         List<String> notes = new ArrayList<>(maintenance.notes());
         notes.addAll(otherNotes);

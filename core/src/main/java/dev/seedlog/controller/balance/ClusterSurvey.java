@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** The cluster and the goals at the moment of one decision, in the terms of the planner. */
+/**
+ * A snapshot of the cluster and the balancer's goals for one controller decision, in the form that the planner needs.
+ */
 final class ClusterSurvey {
     private final ControllerState controller;
     private final MetadataImage image;
@@ -37,7 +39,7 @@ final class ClusterSurvey {
     private final Map<Integer, BrokerCondition> conditions = new TreeMap<>();
     private final Goals goals;
 
-    /** The input of a plan, apart from partitions and sizes. A plan with another basis is outdated. */
+    /** A plan's inputs, other than partitions and log sizes. The plan is outdated once these inputs change. */
     record Basis(Goals goals, Map<Integer, BrokerCondition> conditions, List<Availability> availabilities,
             BalancerSettings settings) {
     }
@@ -70,7 +72,9 @@ final class ClusterSurvey {
         return broker.isCordoned() ? BrokerCondition.CORDONED : BrokerCondition.UP;
     }
 
-    /** A new controller counts the silence from its own start, so it takes no broker for long dead. */
+    /**
+     * A new controller measures silence from its own activation, so no broker counts as dead right after a failover.
+     */
     private boolean isDead(int id) {
         return !image.cluster().isActive(id)
                 && Nanos.toMillis(controller.sessions().silenceNanos(id, nowNanos)) >= settings.deadBrokerTimeoutMs();
@@ -190,14 +194,14 @@ final class ClusterSurvey {
                 state.moves().keySet());
     }
 
-    /** Whether a plan may have moves. This looks at no partition, so it can be asked often. */
+    /** Whether a plan might contain reassignments. This check is cheap, because it does not examine partitions. */
     boolean needsPlan() {
         return goals.scope() == Goals.Scope.EVERYTHING || !goals.assignments().isEmpty()
                 || !goals.replicationFactors().isEmpty() || conditions.keySet().stream().anyMatch(id -> hasReplicas(id)
                         && (availability(id).isEmptied() || settings.isAutomatic() && isFull(id)));
     }
 
-    /** Whether the goal of a move still exists, and no broker that it adds is being emptied. */
+    /** Whether a reassignment's goal still exists, and none of the brokers that it adds is being drained. */
     boolean wants(TopicPartitionId id, ReplicaChange move) {
         return move.added().stream().noneMatch(broker -> availability(broker).isEmptied()) && switch (move.reason()) {
             case REQUESTED -> move.to().equals(goals.assignments().get(id));

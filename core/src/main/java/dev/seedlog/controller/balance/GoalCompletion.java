@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Removes the goals that are reached or can no longer be reached, and takes the last steps of a decommission. */
+/** Removes completed and unreachable goals, and finishes a decommission by unregistering the drained broker. */
 final class GoalCompletion {
     private final ClusterSurvey survey;
     private final DecisionBuilder<MetadataRecord> decision;
     private BalancerImage state;
 
-    /** @param state has the moves that run after this decision */
+    /** @param state contains the reassignments that will be running after this decision */
     GoalCompletion(ClusterSurvey survey, BalancerImage state, DecisionBuilder<MetadataRecord> decision) {
         this.survey = survey;
         this.state = state;

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** An operator's request to the balancer: its checks, and the goal that it sets or removes. */
+/** Validates an operator's request to the balancer, and adds or removes the corresponding goal. */
 final class GoalRequest {
     private static final int MAX_TOPIC_GOALS = 1_000;
     private static final int MAX_OBSTACLE_NOTES = 10;
@@ -213,7 +213,7 @@ final class GoalRequest {
         TopicPartition partition = obstacle.partition();
         boolean isOfTopic = partition != null && partition.topic().equals(field.topic());
         return switch (obstacle.goal()) {
-            // A second decommission can take the brokers or the room that the first one needs.
+            // A second decommission can take away brokers or capacity that the first decommission needs.
             case EVACUATION -> action == BalancerAction.DECOMMISSION && !next.isForced(field.brokerId())
                     && next.isDecommissioning(obstacle.brokerId()) && !next.isForced(obstacle.brokerId());
             case REPLICATION_FACTOR -> action == BalancerAction.CHANGE_REPLICATION_FACTOR && isOfTopic;

@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The effect of a broker's entering or leaving maintenance. All later elections avoid such a broker by themselves.
+ * The leader elections caused by a broker entering or leaving maintenance mode. Later elections automatically avoid
+ * brokers in maintenance.
  *
  * @param notes says which partitions a broker in maintenance still leads
  */

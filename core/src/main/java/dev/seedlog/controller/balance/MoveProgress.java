@@ -6,27 +6,29 @@ import dev.seedlog.metadata.TopicPartitionId;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Notices the moves that have stopped gaining on their leaders. A new controller starts this clock again. */
+/**
+ * Detects reassignments whose new replicas have stopped catching up. The timing restarts after a controller failover.
+ */
 final class MoveProgress {
     private final long stallNanos;
     private final Map<TopicPartitionId, Sample> samples = new TreeMap<>();
 
-    /** @param gainNanos the last time that the missing bytes became fewer */
+    /** @param gainNanos the last time that the number of missing bytes decreased */
     private record Sample(long missingBytes, long gainNanos) {
     }
 
-    /** @param stallNanos the time without a gain after which a move counts as stalled */
+    /** @param stallNanos the time without progress after which a reassignment counts as stalled */
     MoveProgress(long stallNanos) {
         this.stallNanos = stallNanos;
     }
 
-    /** The bytes that the new replicas of a move have together. */
+    /** The total size of a reassignment's new replicas so far. */
     static long copiedBytes(TopicPartitionId id, ReplicaChange move, LogSizes sizes) {
         long sizeBytes = sizes.sizeBytes(move.from(), id);
         return move.added().stream().mapToLong(broker -> Math.min(sizeBytes, sizes.sizeBytes(broker, id))).sum();
     }
 
-    /** The bytes that they have when the move is complete. */
+    /** The total size of the new replicas once the reassignment is complete. */
     static long totalBytes(TopicPartitionId id, ReplicaChange move, LogSizes sizes) {
         return sizes.sizeBytes(move.from(), id) * move.added().size();
     }

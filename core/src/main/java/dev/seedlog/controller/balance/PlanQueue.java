@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plans that are to be made, for operators and for the balancer itself. Each first waits for the brokers' sizes,
- * and is then computed in slices, so that heartbeats are served in between. One is computed at a time, so two requests
- * never pass their checks without seeing each other.
+ * Queues planning jobs for operator requests and for the balancer itself. A job first waits for the brokers to report
+ * their log sizes. The plan is then computed incrementally, so that the controller keeps serving heartbeats. Jobs run
+ * one at a time, so each request is validated against the effects of the previous requests.
  */
 final class PlanQueue {
     private static final int MAX_REQUESTS = 16;
@@ -44,7 +44,7 @@ final class PlanQueue {
     private record Job(@Nullable GoalRequest request, long requestId, long sizesRound, long sizesDeadlineNanos) {
     }
 
-    /** The planner of the first job. It is scratch space, so a decision may advance it. */
+    /** The planner for the first job. It is scratch state, so a decision may modify it directly. */
     private record Computation(ClusterSurvey survey, Planner planner) {
     }
 
@@ -62,7 +62,10 @@ final class PlanQueue {
         return jobs.stream().anyMatch(job -> job.request() == null);
     }
 
-    /** Whether the balancer's own plan is being computed. It would not know of moves that begin meanwhile. */
+    /**
+     * Whether the balancer's own plan is being computed. It would not account for reassignments started in the
+     * meantime.
+     */
     boolean isComputingOwnPlan() {
         return computation != null && jobs.element().request() == null;
     }
@@ -94,7 +97,7 @@ final class PlanQueue {
         return jobs.isEmpty() ? ReplicatedMachine.NEVER : nextNanos;
     }
 
-    /** Takes the first job one step further. */
+    /** Advances the first job by one step. */
     void advance(DecisionBuilder<MetadataRecord> decision) {
         Job job = jobs.element();
         long nowNanos = decision.at().nowNanos();

@@ -25,10 +25,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends and begins the balancer's reassignments in one decision. They are Kafka's ordinary ones (KIP-455), so an old
- * replica goes only when the new ones are in sync ({@code PartitionChangeBuilder}).
+ * Starts, finishes and cancels the balancer's reassignments for one balancer step. These are ordinary Kafka
+ * reassignments (KIP-455), so an old replica is removed only after the new replicas are in sync
+ * ({@code PartitionChangeBuilder}).
  *
- * <p>The balancer owns a reassignment only while its target is the one that the balancer has set. It never changes a
+ * <p>The balancer owns a reassignment only while the target still matches what the balancer set. It never changes a
  * partition that another client is reassigning.
  */
 final class Reassignments {
@@ -40,7 +41,7 @@ final class Reassignments {
     private final LeadershipChanges changes;
     private final LogSizes sizes;
     private final List<MetadataRecord> records;
-    /** The moves that run on, and that this decision has not changed. */
+    /** The running reassignments that this decision has not changed. */
     private final Map<TopicPartitionId, ReplicaChange> continuing = new TreeMap<>();
     /** The partitions that this decision has looked at. A second record would be based on an outdated image. */
     private final Set<TopicPartitionId> touched = new TreeSet<>();
@@ -67,12 +68,12 @@ final class Reassignments {
         this.state = survey.state();
     }
 
-    /** The state with the moves that run after this decision. */
+    /** The balancer state, with the reassignments that will be running after this decision. */
     BalancerImage state() {
         return state;
     }
 
-    /** The planned moves that can still begin later. */
+    /** The planned reassignments that can still start later. */
     List<Move> waiting() {
         return waiting;
     }
@@ -81,12 +82,12 @@ final class Reassignments {
         return started > 0;
     }
 
-    /** Whether a planned move waits only because too many others run. */
+    /** Whether a planned reassignment is waiting only because of the concurrency limits. */
     boolean waitsForSlot() {
         return waitsForSlot;
     }
 
-    /** Forgets the moves that have ended, and cancels those that are no longer wanted or cannot end. */
+    /** Stops tracking finished reassignments, and cancels reassignments that are unwanted or cannot finish. */
     void review(MoveProgress progress) {
         state.moves().forEach((id, move) -> {
             touched.add(id);
@@ -107,7 +108,10 @@ final class Reassignments {
         });
     }
 
-    /** The next plan finds another broker for a stalled move, unless an operator has chosen this one. */
+    /**
+     * Whether to cancel a reassignment. If it has stalled, the next plan picks another broker, unless an operator chose
+     * the target.
+     */
     private boolean isObsolete(TopicPartitionId id, ReplicaChange move, PartitionImage partition,
             MoveProgress progress) {
         return !survey.wants(id, move) || move.reason() != MoveReason.REQUESTED
@@ -118,8 +122,9 @@ final class Reassignments {
     }
 
     /**
-     * Returns false if the partition may depend on a new replica; the move must then continue. A new replica that
-     * is in sync stands in for an old one that is not. Without a leader, it may have the only log that is left.
+     * Cancels a reassignment, or returns false if the partition may depend on a new replica. An in-sync new replica may
+     * be compensating for an out-of-sync old replica. In a leaderless partition, a new replica may hold the only
+     * remaining log.
      */
     private boolean cancel(TopicImage topic, TopicPartitionId id, PartitionImage partition, ReplicaChange move) {
         List<Integer> isr = partition.isr().stream().filter(move.from()::containsInt).toList();
@@ -132,7 +137,9 @@ final class Reassignments {
         return true;
     }
 
-    /** Begins the planned moves for which there are slots and room, and drops those that are outdated. */
+    /**
+     * Starts as many planned reassignments as concurrency limits and broker capacity allow, and drops outdated entries.
+     */
     void start(List<Move> planned) {
         for (Move move : planned) {
             if (!hasSlot(move)) {
@@ -164,14 +171,16 @@ final class Reassignments {
                 && move.change().added().stream().allMatch(to -> survey.availability(to) == Availability.OPEN);
     }
 
-    /** The plan has counted room that other moves free. This counts only the room that is there. */
+    /** Checks the capacity that is free now. The plan also counted capacity that other reassignments will free. */
     private boolean hasRoom(int broker, Move move) {
         BrokerCapacity capacity = survey.capacity(broker);
         return survey.controller().replicaRoom().replicasOf(broker) + inflow(broker).startedNow < capacity.maxReplicas()
                 && capacity.usedBytes() + inflow(broker).missingBytes + move.sizeBytes() <= capacity.maxBytes();
     }
 
-    /** A running move that gets another target keeps its reason, and the replicas to which a cancellation returns. */
+    /**
+     * Starts a reassignment. A retargeted reassignment keeps its reason and the replicas that a cancellation restores.
+     */
     private void start(Move move) {
         TopicImage topic = requireNonNull(survey.image().topics().topic(move.id().topicId()));
         PartitionImage partition = requireNonNull(topic.partition(move.id().partitionId()));
@@ -190,7 +199,10 @@ final class Reassignments {
         }
     }
 
-    /** A replica takes a slot only while it can copy, so that a stalled move holds up no others. */
+    /**
+     * A replica counts towards the concurrency limit only while it can copy, so a stalled reassignment blocks no
+     * others.
+     */
     private void count(TopicPartitionId id, ReplicaChange move, PartitionImage partition) {
         running++;
         for (int broker : move.added()) {

@@ -6,11 +6,11 @@ import dev.seedlog.controller.plan.Obstacle;
 import java.util.List;
 
 /**
- * The part of a plan that has not begun. It is not in the log.
+ * The part of a plan that has not started yet. It is kept only in memory.
  *
- * @param waiting the moves that have not begun, the most urgent first
- * @param isComplete whether the plan had no replica to move and none was moving, so that a balance can end
- * @param hasBegun whether any of its moves has begun
+ * @param waiting the reassignments that have not started, most urgent first
+ * @param isComplete whether no reassignment was planned or running, which means that balancing is finished
+ * @param hasBegun whether any of the plan's reassignments has started
  */
 record Schedule(ClusterSurvey.Basis basis, long plannedNanos, List<Move> waiting, List<Obstacle> obstacles,
         boolean isComplete, boolean hasBegun) {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Names each partition or broker at which the balancer's work waits, with the reason. */
+/** Lists the partitions and brokers that are blocking the balancer, each with a reason for the operator. */
 final class Stalls {
     static final String AWAITED = "is down, and the balance ends only when it is back, decommissioned, or dead for"
             + " seedlog.balancer.dead.broker.timeout.ms";
@@ -73,7 +73,7 @@ final class Stalls {
         return all;
     }
 
-    /** The number of running moves among them. */
+    /** The number of running reassignments that are stalled. */
     int stalledMoves() {
         return stalledMoves;
     }

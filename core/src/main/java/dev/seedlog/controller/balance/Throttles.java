@@ -24,14 +24,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Kafka's replication throttles (KIP-73) equal to what the balancer's moves need. The old replicas are throttled
- * as leaders, and the new ones as followers.
+ * Sets and removes the replication throttles (KIP-73) for the balancer's reassignments. The leader throttle applies to
+ * the old replicas, and the follower throttle applies to the new replicas.
  *
- * <p>The metadata notes which rates and which entries of a topic's lists the balancer has set. Only those are changed
- * or removed. An operator's rate takes precedence, and then applies to the balancer's moves too.
+ * <p>The metadata records which rates and which throttled replica entries the balancer has set, and the balancer
+ * changes or removes only these. A rate set by an operator takes precedence, and also applies to the balancer's
+ * reassignments.
  */
 final class Throttles {
-    /** A longer list would not fit into a record. The broker's other moves then share no rate with these. */
+    /**
+     * A longer list would not fit in a record. The balancer then adds no entries, so those replicas are not throttled.
+     */
     private static final int MAX_LIST_LENGTH = 32_000;
     private static final String ALL_REPLICAS = "*";
 
@@ -49,7 +52,7 @@ final class Throttles {
     /**
      * Adds the records that set and remove throttles.
      *
-     * @param state has the moves that run after this decision
+     * @param state contains the reassignments that will be running after this decision
      * @return the state with the new ownership
      */
     static BalancerImage update(MetadataImage image, BalancerImage state, long bytesPerSecond,

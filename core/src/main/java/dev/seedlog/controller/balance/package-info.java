@@ -1,6 +1,7 @@
 /**
- * Moves replicas for operators and by itself: balances, decommissions and changes of topics. The moves come from {@code
- * controller.plan}. Begin with {@link dev.seedlog.controller.balance.Balancer}.
+ * Runs partition reassignments, on request or automatically, to balance the cluster, decommission brokers and change a
+ * topic's replicas. {@code controller.plan} computes the reassignments. Start with
+ * {@link dev.seedlog.controller.balance.Balancer}.
  */
 @NullMarked
 package dev.seedlog.controller.balance;

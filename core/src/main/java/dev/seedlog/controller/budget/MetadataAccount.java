@@ -1,8 +1,8 @@
 package dev.seedlog.controller.budget;
 
 /**
- * A part of the metadata with a limit of its own. Users who may create topics or tokens cannot use up what
- * administrators need, such as the room for an ACL that denies them.
+ * A category of metadata with its own size limit. Separate limits stop users who create topics or tokens from
+ * exhausting the capacity that administrators need, for example to add an ACL that blocks those users.
  *
  * @param kind the kind, which determines the limit
  * @param name the owner or the broker id; empty if the kind has a single account

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The limits of the metadata, which every node keeps in its heap: one for each kind of {@link MetadataAccount}. */
+/**
+ * Limits the size of the cluster metadata, because every node keeps it in its heap. Each kind of
+ * {@link MetadataAccount} has a separate limit.
+ */
 public final class MetadataBudget {
     private static final int SHARES = 64;
     private static final int TOPIC_SHARES = 32;
@@ -50,9 +53,10 @@ public final class MetadataBudget {
     }
 
     /**
-     * Admits the records of a decision. A record that shrinks an account makes no room for another one.
+     * Checks a decision's records against the limits. Capacity freed by one record is not credited to the other
+     * records.
      *
-     * @param isOfUser whether a client has asked that is no administrator
+     * @param isOfUser whether the request comes from a non-administrator client
      * @throws dev.seedlog.machine.RejectedException if an account would grow beyond its limit
      */
     public void admit(MetadataImage image, MetadataUsage usage, List<MetadataRecord> records, boolean isOfUser) {
@@ -77,7 +81,7 @@ public final class MetadataBudget {
         });
     }
 
-    /** The part of a limit that clients get who are no administrators. */
+    /** The part of a limit that is available to non-administrators. */
     public static long withoutReserve(long limit) {
         return limit - limit / RESERVED_PART;
     }

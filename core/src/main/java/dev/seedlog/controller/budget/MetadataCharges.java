@@ -33,8 +33,8 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes what a record adds to the accounts of the metadata, or frees. Sizes are estimates of the heap that an image
- * takes. They do not depend on leaders, ISRs or registrations, so the work of the cluster itself adds nothing.
+ * Computes how much a metadata record adds to or frees from each {@link MetadataAccount}. Sizes are estimates of heap
+ * usage. They do not depend on leaders, ISRs or registrations, so routine cluster activity never consumes the budget.
  */
 final class MetadataCharges {
     private static final int ENTRY_BYTES = 256;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
- * The size of each account of a metadata image.
+ * The usage of each {@link MetadataAccount} in a metadata image.
  *
  * @param byAccount the sizes, without empty accounts
  */

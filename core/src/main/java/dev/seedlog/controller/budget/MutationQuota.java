@@ -14,8 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code controller_mutation_rate} of the client of a request: how many partitions it may create and delete per
- * second (KIP-599). Newer clients get an error above their rate. Older ones only get a throttle time.
+ * Enforces {@code controller_mutation_rate} for one request. This quota limits how many partitions a client may create
+ * and delete per second (KIP-599). Newer clients get an error when they exceed the quota; older clients only get a
+ * throttle time.
  */
 public final class MutationQuota {
 

@@ -12,7 +12,10 @@ import dev.seedlog.metric.RecentRate;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The usage of {@code controller_mutation_rate} by clients. A new active controller does not know it. */
+/**
+ * Tracks each client's usage of {@code controller_mutation_rate}. The usage is not carried over in a controller
+ * failover.
+ */
 public final class MutationQuotas {
 
     private static final long DEFAULT_SAVING_NANOS = Nanos.ofSeconds(11);

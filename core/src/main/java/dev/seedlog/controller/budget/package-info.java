@@ -1,6 +1,6 @@
 /**
- * The limits of the metadata, and of the rate at which clients change it. Begin with {@link
- * dev.seedlog.controller.budget.MetadataBudget}.
+ * Limits the size of the cluster metadata and the rate at which clients change it. Start with
+ * {@link dev.seedlog.controller.budget.MetadataBudget}.
  */
 @NullMarked
 package dev.seedlog.controller.budget;

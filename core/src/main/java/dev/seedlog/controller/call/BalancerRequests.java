@@ -7,7 +7,10 @@ import dev.seedlog.wire.extension.BalancerRequestField;
 import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse;
 import dev.seedlog.wire.message.ListPartitionReassignmentsResponse;
 
-/** The requests to the balancer. They are tagged fields of the two APIs for reassignments. */
+/**
+ * Handles balancer requests, which arrive as tagged fields in AlterPartitionReassignments and
+ * ListPartitionReassignments.
+ */
 public interface BalancerRequests {
     /**
      * Plans a request, and with {@code isExecuted} records its goal. The response may be deferred.

@@ -11,7 +11,7 @@ import dev.seedlog.wire.WireMessage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The input of a decision besides the request: the state of the controller, the time, the client and the version. */
+/** The context in which a controller request is handled: controller state, current time, client and API version. */
 public final class CallContext {
 
     private final ControllerState controller;

@@ -7,7 +7,8 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
 
 /**
- * The request of a client. Another node gets it in an {@code Envelope}, and authorizes the client.
+ * A controller request made on behalf of a client. If it is forwarded, it is wrapped in an {@code Envelope}, and the
+ * receiving node authorizes the client.
  *
  * @param <Q> the request
  * @param <A> the response

@@ -12,8 +12,8 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the active controller: its encoding, its decision and its response if it is rejected. The handler of
- * each API has its call as a constant, which the row of the API names.
+ * Describes one controller API: how to decode its messages, handle a request and build an error response. Each handler
+ * exposes an instance as a constant, which the API table refers to.
  *
  * @param <Q> the request
  * @param <A> the response

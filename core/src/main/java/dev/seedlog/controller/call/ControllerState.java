@@ -7,7 +7,7 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.SupportedFeatures;
 
-/** The state and the settings of the controller, as the handlers of its APIs see them. */
+/** The controller state and settings that are available to request handlers. */
 public interface ControllerState {
 
     /** The latest image, which may contain uncommitted changes. */
@@ -36,7 +36,7 @@ public interface ControllerState {
 
     MutationQuotas mutations();
 
-    /** The brokers' room in the latest image, for one request. */
+    /** The brokers' remaining replica capacity in the latest image, for use by one request. */
     ReplicaRoom replicaRoom();
 
     DelegationTokens delegationTokens();

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
-/** Finds the delegation tokens in requests, and removes expired ones from time to time. */
+/** Looks up and validates the delegation tokens in requests, and periodically removes expired tokens. */
 public final class DelegationTokens {
 
     private static final int MAX_REMOVED_AT_ONCE = 1_000;

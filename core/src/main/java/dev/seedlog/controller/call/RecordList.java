@@ -7,7 +7,7 @@ import dev.seedlog.wire.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The records of one request. Their number is limited, because they must fit into one batch. */
+/** Collects the metadata records for one request, and limits their number so that they fit in one batch. */
 public final class RecordList {
 
     /** The limit, as in Kafka. */
@@ -29,7 +29,7 @@ public final class RecordList {
         records.addAll(more.records);
     }
 
-    /** Rejects the request if {@code more} further records would exceed the limit. */
+    /** Rejects the request if {@code more} additional records would exceed the limit. */
     public void reserve(int more) {
         if (more > MAX_RECORDS - records.size()) {
             throw new RejectedException(ErrorCode.POLICY_VIOLATION, "The request needs more than " + MAX_RECORDS

@@ -2,7 +2,7 @@ package dev.seedlog.controller.call;
 
 import java.util.List;
 
-/** The voters of the metadata quorum, as the active controller sees and changes them. */
+/** Lets the active controller inspect and remove the voters of the metadata quorum. */
 public interface Voters {
     /** The quorum of a controller that has no others. */
     Voters NONE = List::of;
@@ -15,7 +15,7 @@ public interface Voters {
         return false;
     }
 
-    /** The voters that lack committed records, or have not fetched lately. */
+    /** The voters that are missing committed records or have not fetched recently. */
     default List<Integer> lagging() {
         return List.of();
     }

@@ -1,6 +1,7 @@
 /**
- * The parts that all handlers share. A {@link dev.seedlog.controller.call.ControllerCall} is a request that brokers
- * forward and the controller decides. Its handler sees the {@link dev.seedlog.controller.call.ControllerState}.
+ * Types shared by all controller request handlers. A {@link dev.seedlog.controller.call.ControllerCall} describes a
+ * request that brokers forward to the controller. Handlers access the controller through
+ * {@link dev.seedlog.controller.call.ControllerState}.
  */
 @NullMarked
 package dev.seedlog.controller.call;

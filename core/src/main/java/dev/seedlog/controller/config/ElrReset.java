@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clears the eligible leader replicas after a change of {@code min.insync.replicas} (KIP-966), because a leader that
- * can now commit alone has records that they lack. Partitions without a leader keep them: nothing was committed since,
- * and without them only an unclean election would be possible. (Kafka clears them there, too.)
+ * Clears the eligible leader replicas (ELR, KIP-966) when {@code min.insync.replicas} changes, because the leader may
+ * now commit records that those replicas do not have. Unlike in Kafka, a partition with an empty ISR keeps its ELR: the
+ * partition cannot have committed anything, and without the ELR it would need an unclean election.
  */
 final class ElrReset {
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The rules of {@code seedlog.version}. At level 0, each node can go back to Kafka. Level 1 allows what Kafka cannot
- * read, which is tiered topics, and keeps Kafka's nodes from joining.
+ * Enforces the {@code seedlog.version} feature level. At level 0, every node can be rolled back to Apache Kafka. Level
+ * 1 enables tiered topics, which Kafka cannot read, and prevents Kafka nodes from joining the cluster.
  */
 public final class SeedlogFeature {
 

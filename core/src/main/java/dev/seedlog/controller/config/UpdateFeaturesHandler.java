@@ -33,12 +33,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles UpdateFeatures, versions 0 to 2 (KIP-584, KIP-778): changes all named feature levels or none. Version 1 added
- * the type of the change and dry runs, version 2 has one error for all. The level must be supported by this controller
- * and by every registered node. {@code kraft.version} belongs to the quorum and cannot be changed here.
+ * Handles UpdateFeatures, versions 0 to 2 (KIP-584, KIP-778), changing the requested feature levels atomically. Version
+ * 1 added the upgrade type and dry runs; version 2 returns a single error for the entire request. This controller and
+ * every registered node must support the new level. {@code kraft.version} is managed by the quorum and cannot be
+ * changed here.
  *
- * <p>{@code kafka-features upgrade --release-version} names all features of a release. {@code kraft.version}
- * keeps its level then.
+ * <p>{@code kafka-features upgrade --release-version} lists all features of a release. In that case
+ * {@code kraft.version} is left unchanged instead of failing the request.
  */
 public final class UpdateFeaturesHandler {
 

@@ -1,6 +1,4 @@
-/**
- * Changes configurations, client quotas and the levels of features.
- */
+/** Handles changes to configurations, client quotas and feature levels. */
 @NullMarked
 package dev.seedlog.controller.config;
 

@@ -29,7 +29,7 @@ import java.util.List;
 
 /**
  * Handles BrokerHeartbeat, versions 0 to 2 (KIP-631): extends the broker's session, fences and unfences it, and
- * completes its controlled shutdown. A heartbeat without a change gets a response at once.
+ * completes its controlled shutdown. A heartbeat that changes nothing gets an immediate response.
  */
 public final class BrokerHeartbeatHandler {
 

@@ -41,10 +41,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles BrokerRegistration, versions 0 to 4 (KIP-631). A new process gets a new broker epoch, which rises with the
- * offset of its registration, and starts fenced. If it has lost no data since its last epoch, it stays in its ISRs. (In
- * Kafka it leaves every ISR. If all brokers restart at once, the last ISR member then blocks the partition.) A process
- * that registers again updates its registration.
+ * Handles BrokerRegistration, versions 0 to 4 (KIP-631). A new broker process starts fenced and gets a new broker
+ * epoch, which increases with the offset of its registration. If the same process registers again, its registration is
+ * updated.
+ *
+ * <p>A broker that has lost no data since its last epoch stays in its ISRs. In Kafka it leaves every ISR, so when all
+ * brokers restart together, each partition has to wait for its last ISR member.
  */
 public final class BrokerRegistrationHandler {
 

@@ -1,16 +1,20 @@
 package dev.seedlog.controller.node;
 
 /**
- * The state of a broker at the controller.
+ * The controller's view of a broker's lifecycle. A new registration starts in FENCED. The transitions are:
  *
- * <p>Legal transitions: FENCED to UNFENCED when the broker has read its own registration and asks for it; UNFENCED to
- * FENCED when it asks for it or its session expires; UNFENCED to CONTROLLED_SHUTDOWN when it wants to stop but is a
- * leader; each to SHUTDOWN_NOW when it wants to stop and is no leader. A new registration starts with FENCED.
+ * <ul>
+ *   <li>FENCED to UNFENCED, when the broker has read its own registration and asks to be unfenced;
+ *   <li>UNFENCED to FENCED, when the broker asks to be fenced or its session expires;
+ *   <li>UNFENCED to CONTROLLED_SHUTDOWN, when the broker wants to stop but still leads partitions;
+ *   <li>CONTROLLED_SHUTDOWN to FENCED, when the session expires;
+ *   <li>any state to SHUTDOWN_NOW, when the broker wants to stop and leads no partitions.
+ * </ul>
  */
 public enum BrokerState {
     /**
-     * The broker is no leader. It stays in an ISR only as the last member, or until its session expires if it lost no
-     * data.
+     * The broker leads no partitions. It stays in an ISR only as the last member, or until its session expires if it
+     * lost no data.
      */
     FENCED,
     /** The broker serves clients. */

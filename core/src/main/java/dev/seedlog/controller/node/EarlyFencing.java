@@ -12,14 +12,16 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 
 /**
- * Fences a dead broker before its session expires. If the broker is alive after all, the only effect is a leader
- * election, and its next heartbeat unfences it. So this is not done
+ * Speeds up failover by fencing an apparently dead broker before its session expires. If the broker is actually alive,
+ * the only cost should be a leader election, and the next heartbeat unfences it. The controller therefore waits for the
+ * session to expire if:
+ *
  * <ul>
- * <li>if the broker has sent a heartbeat since, is fenced already, or has restarted;
- * <li>for more than one broker within a session timeout, because a network failure may make several look dead;
- * <li>if a partition would lose its leader, or get one that may lack acknowledged records.
+ *   <li>the broker has since sent a heartbeat, is already fenced, or has restarted;
+ *   <li>a broker was already fenced early within the last session timeout, because a network failure can make several
+ *       brokers look dead; or
+ *   <li>a partition would be left with no leader, or with a leader that may be missing acknowledged records.
  * </ul>
- * In these cases the broker is fenced when its session expires.
  */
 public final class EarlyFencing {
 

@@ -1,6 +1,6 @@
 /**
- * Registers brokers and controllers, and fences brokers (KIP-631). Begin with {@link
- * dev.seedlog.controller.node.BrokerHeartbeatHandler}.
+ * Registers brokers and controllers, and fences brokers (KIP-631). Start with
+ * {@link dev.seedlog.controller.node.BrokerHeartbeatHandler}.
  */
 @NullMarked
 package dev.seedlog.controller.node;

@@ -30,8 +30,9 @@ import java.util.TreeSet;
  * Handles AlterPartition, versions 2 and 3 (KIP-497): a leader changes its ISR, or reports that it has recovered from
  * an unclean election.
  *
- * <p>Unlike in Kafka, any replica may send an empty ISR to resign, because its log has damage. It leaves leadership and
- * the ISR, provided that another member can lead. If it is not in the ISR, it leaves the ELR.
+ * <p>Unlike in Kafka, any replica may send an empty ISR to resign, because its log is corrupt or it is low on disk
+ * space. The replica loses the leadership and leaves the ISR, provided that another member can lead. A replica that is
+ * not in the ISR leaves the ELR.
  */
 public final class AlterPartitionHandler {
 

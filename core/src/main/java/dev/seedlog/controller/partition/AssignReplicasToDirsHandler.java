@@ -36,8 +36,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles AssignReplicasToDirs, version 0 (KIP-858): a broker reports the directories of its replicas, or their log
- * ends for an {@link UncleanRecovery}. A request without directories may propose the next {@link StoreIdentity}.
+ * Handles AssignReplicasToDirs, version 0 (KIP-858), in which a broker reports the log directories of its replicas.
+ * Seedlog also uses this request to report log ends for {@link UncleanRecovery}. A request without directories may
+ * propose the object store's next {@link StoreIdentity}.
  */
 public final class AssignReplicasToDirsHandler {
 
@@ -50,13 +51,15 @@ public final class AssignReplicasToDirsHandler {
                     rejection -> AssignReplicasToDirsResponse.ofError(rejection.error()),
                     AssignReplicasToDirsResponse::errorCode);
 
-    /** A higher leader epoch in a log is taken for damage, because a jump from it could overflow. */
+    /** A higher leader epoch in a log is treated as corrupt, because advancing past it could overflow. */
     private static final int MAX_PLAUSIBLE_EPOCH = Integer.MAX_VALUE / 2;
 
     private final MetadataImage image;
     private final BrokerSessions sessions;
     private final long nowNanos;
-    /** Kafka's controller takes {@link DirectoryIds#INCOMPLETE} for any offline directory. */
+    /**
+     * False when acting like a Kafka controller, which treats {@link DirectoryIds#INCOMPLETE} as an offline directory.
+     */
     private final boolean knowsIncomplete;
     private final LeadershipChanges changes;
     private final List<MetadataRecord> records = new ArrayList<>();

@@ -100,7 +100,8 @@ public final class ElectLeadersHandler {
 
     private @Nullable MetadataRecord change(TopicImage topic, int partitionId, PartitionImage partition, byte type) {
         if (type == UNCLEAN && partition.awaitsComparison()) {
-            // The operator gives up the absent brokers, but not the records of those that run.
+            // The operator accepts losing the absent brokers' records, but the best log on a running broker must still
+            // win.
             return changes.recover(topic, partitionId,
                     recovery.bestActive(new TopicPartitionId(topic.id(), partitionId), partition));
         }

@@ -8,7 +8,7 @@ public enum Election {
     ONLINE,
     /**
      * Unclean leader election: like ONLINE, but without an available ISR member, elects the first live replica, which
-     * may lack acknowledged records.
+     * may be missing acknowledged records.
      */
     UNCLEAN
 }

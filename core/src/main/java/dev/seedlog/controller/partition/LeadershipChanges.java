@@ -22,7 +22,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the partition changes after a broker has come or gone. */
+/**
+ * Builds the leader, ISR and replica changes that result from cluster events, such as a broker being fenced or
+ * unfenced, a log directory failing, or a reassignment starting.
+ */
 public final class LeadershipChanges {
 
     private static final byte RECOVERING = 1;
@@ -57,7 +60,10 @@ public final class LeadershipChanges {
         return changes(partition -> partition.isr().containsInt(broker), broker, -1, List.of());
     }
 
-    /** Whether a partition would have no leader without a broker, or one that may lack acknowledged records. */
+    /**
+     * Whether fencing a broker would leave a partition with no leader, or with a leader that may be missing
+     * acknowledged records.
+     */
     public boolean costsMoreThanAnElection(int broker) {
         for (MetadataRecord record : brokerGone(broker)) {
             PartitionChangeRecord change = (PartitionChangeRecord) record.value();
@@ -249,8 +255,8 @@ public final class LeadershipChanges {
     }
 
     /**
-     * Removes a replica with damage from the ISR or, if it is not a member, from the ELR. The partition epoch advances
-     * in any case, so that a proposal in flight cannot add the replica again.
+     * Removes a resigning replica from the ISR or, if it is not a member, from the ELR. The partition epoch advances in
+     * any case, so that a proposal in flight cannot add the replica again.
      *
      * @return null if no other ISR member can lead
      */

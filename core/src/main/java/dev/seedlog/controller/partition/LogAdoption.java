@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Makes replicas of the {@link UnassignedLogs} of a broker that registers, so that they take part in the
- * {@link UncleanRecovery}. No replica is removed in exchange, because only the comparison shows which log is stale.
+ * Adds a registering broker's {@link UnassignedLogs} as replicas, so that they take part in {@link UncleanRecovery}.
+ * Such logs exist when the metadata was recovered from an older copy. No existing replica is removed, because only
+ * comparing the logs shows which log is stale.
  */
 public final class LogAdoption {
 

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  * in sync (KIP-455), updates the eligible leader replicas, elects a leader, and increases the leader epoch if followers
  * must notice the change.
  *
- * <p>The controller sees no logs, so it elects by membership. Each ISR member has all acknowledged records. So has a
- * replica that leaves an ISR which is then below {@code min.insync.replicas}, because the high watermark stands still
- * from then on. Such replicas are the eligible leader replicas, or ELR (KIP-966). With a minimum of 2:
+ * <p>The controller cannot see the logs, so it elects leaders by membership. Every ISR member has all acknowledged
+ * records. So does a replica whose departure leaves the ISR below {@code min.insync.replicas}, because the high
+ * watermark stops advancing at that point. Such replicas are the eligible leader replicas, or ELR (KIP-966). For
+ * example, with a minimum of 2:
  *
  * <pre>
  * event                              leader   ISR         ELR
@@ -245,8 +246,8 @@ public final class PartitionChangeBuilder {
         }
         if (elr.contains(chosen)) {
             isr = List.of(chosen);
-            // min.insync.replicas may have been lowered: then the ISR can commit records that the eligible replicas
-            // lack.
+            // min.insync.replicas may have been lowered: then the ISR can commit records that the eligible replicas do
+            // not have.
             elr = isAtMinimum(isr, replicas) ? List.of() : without(elr, isr);
         }
     }

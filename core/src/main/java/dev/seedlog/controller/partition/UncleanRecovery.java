@@ -14,15 +14,16 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the leader of a partition for which no replica is known to have every acknowledged record (KIP-966). The
- * replicas report their log ends, and the most recent log wins. On a tie, a replica that lost nothing wins, because the
- * other one may have a gap. A log that contradicts the committed records of another one is left out.
+ * Chooses a leader when no replica is known to have every acknowledged record (KIP-966). The replicas report their log
+ * ends, and the most recent log wins. In a tie, a replica that has lost no data is preferred, because the other log may
+ * have a gap. A log that conflicts with another replica's committed records is excluded.
  *
- * <p>The controller waits for all registered brokers with a replica, or with unclean leader elections for the active
- * ones. After a timeout it stops waiting, unless the winner is incomplete.
+ * <p>The controller waits for reports from all registered brokers that host a replica, or only from the active brokers
+ * if unclean leader election is enabled. It stops waiting after a timeout, unless the best replica so far is known to
+ * have lost records.
  *
- * <p>After a recovery of the quorum, the partition may have been reassigned to any broker ({@link LogAdoption}). So the
- * controller waits for all registered brokers, and only an operator ends that wait.
+ * <p>After the metadata quorum has been recovered from a copy, any broker may hold the partition ({@link LogAdoption}).
+ * The controller then waits for all registered brokers, and only an operator can cut that wait short.
  */
 final class UncleanRecovery {
 

@@ -1,6 +1,6 @@
 /**
- * Changes the leaders, ISRs and replicas of existing partitions. Each change is built by {@link
- * dev.seedlog.controller.partition.PartitionChangeBuilder}; begin there.
+ * Changes the leaders, ISRs and replicas of existing partitions. Each change is built by
+ * {@link dev.seedlog.controller.partition.PartitionChangeBuilder}; start there.
  */
 @NullMarked
 package dev.seedlog.controller.partition;

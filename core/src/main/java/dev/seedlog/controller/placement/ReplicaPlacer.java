@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Selects the brokers of a topic's new partitions. Each replica goes to a rack with the fewest replicas of its
- * partition, and there to a broker with the fewest of its topic. The remainder, which cannot be divided evenly, goes to
- * the brokers with the fewest replicas of all topics. Other ties are broken at random, so that the followers of a
- * failed leader are on many brokers. Fenced brokers are used last in their rack, and never as leaders.
+ * Assigns a topic's new partitions to brokers. Each replica goes to the rack with the fewest replicas of the partition,
+ * and within that rack to the broker with the fewest replicas of the topic. Replicas that cannot be divided evenly go
+ * to the brokers with the fewest replicas overall. Remaining ties are broken randomly, so that a failed leader's
+ * followers are spread over many brokers. Fenced brokers are chosen last within their rack, and never as leaders.
  */
 public final class ReplicaPlacer {
     private final ReplicaRoom room;
@@ -34,7 +34,7 @@ public final class ReplicaPlacer {
     }
 
     /**
-     * Places partitions, and takes their room.
+     * Places partitions, and reserves broker capacity for them.
      *
      * @return the brokers of each partition, leader first
      * @throws RejectedException with INVALID_REPLICATION_FACTOR if there are not enough brokers

@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongUnaryOperator;
 
-/** The replicas that brokers can still take, while one request places its partitions. */
+/** Tracks how many more replicas each broker can host, while one request places its partitions. */
 public final class ReplicaRoom {
     private final IntToLongFunction limits;
     private final MetadataUsage usage;
@@ -31,9 +31,9 @@ public final class ReplicaRoom {
     }
 
     /**
-     * The brokers for the next partition: those with room, if possible outside the administrators' reserve and on disks
-     * that are not full. If they would make the partition less safe, all brokers are returned, and the
-     * {@link MetadataBudget} names the full one.
+     * Selects the candidate brokers for the next partition: brokers with free replica capacity, preferably without
+     * using the administrators' reserve or full disks. If that would make the partition less fault tolerant, all
+     * brokers are returned, and the {@link MetadataBudget} error identifies the full broker.
      */
     List<UsableBroker> select(List<UsableBroker> all, int replicationFactor) {
         List<UsableBroker> withRoom = below(MetadataBudget::withoutReserve, all);

@@ -1,6 +1,4 @@
-/**
- * Selects the brokers of new partitions. Begin with {@link dev.seedlog.controller.placement.ReplicaPlacer}.
- */
+/** Assigns new partitions to brokers. Start with {@link dev.seedlog.controller.placement.ReplicaPlacer}. */
 @NullMarked
 package dev.seedlog.controller.placement;
 

@@ -1,14 +1,17 @@
 package dev.seedlog.controller.plan;
 
-/** The part that a broker has in a plan. */
+/** Determines whether the planner may add replicas to a broker, and whether it must remove them. */
 public enum Availability {
-    /** The broker gives and takes replicas. */
+    /** Replicas may be added and removed. */
     OPEN,
-    /** The broker is down, cordoned or in maintenance. It takes no replicas, and gives some only if it is full. */
+    /**
+     * The broker is down, cordoned or in maintenance. No replicas are added, and balancing removes replicas only if it
+     * is full.
+     */
     CLOSED,
-    /** All replicas must leave the broker, and no partition may lose a rack by that. */
+    /** All replicas must leave the broker, without reducing the number of racks that any partition spans. */
     LEAVING,
-    /** Like LEAVING, but a copy in a rack that has one already is better than none. */
+    /** Like LEAVING, but a replica may go to a rack that already hosts the partition if there is no alternative. */
     LOST;
 
     /** Whether all replicas must leave the broker. */

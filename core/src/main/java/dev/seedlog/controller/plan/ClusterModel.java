@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The brokers and partitions that the passes of the planner change, and the work that they have done. */
+/**
+ * The mutable model of brokers and partitions that the planner works on. It also counts the work done, so that planning
+ * can be paused.
+ */
 final class ClusterModel {
     /** Loading a partition takes as long as so many visits. */
     private static final int LOAD_WORK = 30;
@@ -43,7 +46,9 @@ final class ClusterModel {
         hasSeveralRacks = racks.size() > 1;
     }
 
-    /** Adds a topic. A reassignment in progress counts as complete, with the room that it will take and free. */
+    /**
+     * Adds a topic. A reassignment in progress counts as complete, including the disk space that it will use and free.
+     */
     Pass load(TopicImage topic) {
         List<PartitionModel> ofTopic = new ArrayList<>(topic.partitionCount());
         topics.add(ofTopic);

@@ -8,8 +8,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evens out the bytes of the open brokers without making their counts less even. So a large replica is usually
- * exchanged for a small one. Sizes change all the time, so a small gap is left alone.
+ * Balances disk usage across the brokers that accept replicas, without unbalancing their replica counts. This usually
+ * means swapping a large replica for a small replica. Small differences are ignored, because log sizes change
+ * constantly.
  */
 final class EvenBytes {
     /** The gap that stays, as a part of the mean: a tenth above it and a tenth below. */
@@ -22,7 +23,10 @@ final class EvenBytes {
         held = new PartitionsByBroker(cluster, cluster.partitions(), PartitionModel::replicas);
     }
 
-    /** A broker without sizes would stay the lightest one whatever it gets, so the moves would never end. */
+    /**
+     * Skips the pass if any sizes are unknown. Such a broker would always look emptiest, so reassignments would never
+     * end.
+     */
     static Pass of(ClusterModel cluster) {
         if (!cluster.hasAllSizes()) {
             return Pass.NONE;
@@ -34,9 +38,9 @@ final class EvenBytes {
     }
 
     /**
-     * A replica that goes to the lighter broker.
+     * A replica to reassign to the less loaded broker.
      *
-     * @param returned the one that comes back; null if none does
+     * @param returned the replica that is reassigned in the opposite direction; null if there is none
      */
     private record Exchange(PartitionModel given, @Nullable PartitionModel returned) {
         /** The bytes by which the gap narrows, less half of those that are copied for it. */

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Evens out the counts of replicas, or of preferred leaders: first those of each topic, then those of all topics.
+ * Balances the number of replicas or preferred leaders per broker: first within each topic, then across all topics.
  *
- * <p>The second never undoes the first. A broker only gives a partition of a topic of which it has more than the
- * receiver, so the two merely exchange their counts of that topic.
+ * <p>The second phase never undoes the first. A partition is transferred only if the source broker has more of that
+ * topic's partitions than the destination, so the two brokers merely swap their counts for the topic.
  */
 abstract class EvenCounts {
     /** A shift across a smaller gap would only reverse it. */

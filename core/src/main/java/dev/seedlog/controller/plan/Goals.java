@@ -6,19 +6,20 @@ import dev.seedlog.wire.IntList;
 import java.util.Map;
 
 /**
- * The goals of a plan. Brokers that are {@linkplain Availability#isEmptied emptied} are a goal of each plan.
+ * The goals that a plan should meet. Draining the brokers that {@linkplain Availability#isEmptied must be emptied} is
+ * always an implicit goal.
  *
  * @param replicationFactors the wanted replication factors, by topic id
  * @param assignments the replicas that an operator has chosen, preferred leader first
  */
 public record Goals(Scope scope, Map<Uuid, Integer> replicationFactors, Map<TopicPartitionId, IntList> assignments) {
-    /** The moves that the planner adds by itself. */
+    /** Which reassignments the planner adds beyond explicit requests. */
     public enum Scope {
         /** None. */
         NOTHING,
-        /** Moves off brokers whose disks are above their limit. */
+        /** Reassignments away from brokers that exceed their disk usage limit. */
         DISKS,
-        /** These, and moves for racks, counts, bytes and leaders. */
+        /** As DISKS, plus reassignments that balance racks, replica counts, disk usage and leaders. */
         EVERYTHING
     }
 }

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the moves that do not serve evenness: those that an operator has asked for, and those off brokers that leave,
- * share a rack or are full. Each pass starts from the model as it is, so it can be repeated.
+ * Plans the reassignments that take priority over load balancing: operator requests, draining brokers, spreading
+ * replicas over racks, and relieving full disks. Each pass starts from the current model, so it can be repeated.
  */
 final class HardGoals {
     private static final int NO_BROKER = -1;
@@ -106,7 +106,7 @@ final class HardGoals {
                         .thenComparing(broker -> !broker.isOpen()).thenComparing(ClusterModel.byLoad(partition)));
     }
 
-    /** The largest replicas go first, while there is most room. */
+    /** Drains a broker. The largest replicas are placed first, while the other brokers have the most free space. */
     private Pass evacuate(BrokerModel from) {
         return Pass.forEach(largestFirst(partition -> partition.replicas().contains(from)
                 || partition.image().assignment().removing().containsInt(from.id())), partition -> {
@@ -120,7 +120,10 @@ final class HardGoals {
                 });
     }
 
-    /** A running move may wait for a replica that will never be in sync, so that one is replaced in its target. */
+    /**
+     * A running reassignment may be waiting for a replica that will never catch up, so that target replica may be
+     * replaced.
+     */
     private boolean canReplace(PartitionModel partition, @Nullable BrokerModel from) {
         return partition.isMovable() || from != null && ownMoves.contains(partition.id())
                 && partition.image().assignment().isChanging() && partition.image().hasLeader()

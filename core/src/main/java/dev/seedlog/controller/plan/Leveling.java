@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Evens out one quantity over the open brokers. The broker that has most gives to the one that has least, or else to
- * the next. The pass is over when no pair with a large enough gap has anything to shift.
+ * Balances one load metric across the brokers that accept replicas. Load is shifted from the most loaded broker to the
+ * least loaded broker that can take it. The pass ends when no pair of brokers with a large enough difference has
+ * anything to shift.
  */
 final class Leveling implements Pass {
     /** Narrows the gap between two brokers by one change. */

@@ -3,7 +3,7 @@ package dev.seedlog.controller.plan;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.IntList;
 
-/** The sizes of replicas, as far as their brokers have reported them. */
+/** The replica sizes that the brokers have reported. */
 @FunctionalInterface
 public interface LogSizes {
     /** The local bytes of a replica; 0 if they are unknown. */

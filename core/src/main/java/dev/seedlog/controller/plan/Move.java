@@ -7,7 +7,7 @@ import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.IntList;
 
 /**
- * The change of one partition's replicas. With equal lists, only the preferred leader is elected.
+ * A planned reassignment of one partition. If the two replica lists are equal, it is only a preferred leader election.
  *
  * @param from the replicas before, preferred leader first
  * @param to the replicas after
@@ -16,7 +16,7 @@ import dev.seedlog.wire.IntList;
  */
 public record Move(TopicPartitionId id, TopicPartition partition, IntList from, IntList to, MoveReason reason,
         long sizeBytes) {
-    /** The part that the metadata keeps while the move runs. */
+    /** The part that is stored in the metadata while the reassignment runs. */
     public ReplicaChange change() {
         return new ReplicaChange(reason, from, to);
     }

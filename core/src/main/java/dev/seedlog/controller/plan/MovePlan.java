@@ -6,7 +6,7 @@ import java.util.List;
  * The result of the {@link Planner}.
  *
  * @param moves at most one for each partition, the most urgent first
- * @param brokers the load of each broker before and after the moves, by id
+ * @param brokers the load of each broker before and after the reassignments, by id
  */
 public record MovePlan(List<Move> moves, List<Obstacle> obstacles, List<BrokerChange> brokers) {
     /**
@@ -17,11 +17,11 @@ public record MovePlan(List<Move> moves, List<Obstacle> obstacles, List<BrokerCh
     public record Load(int replicas, int leaders, long sizeBytes) {
     }
 
-    /** A broker's load. Reassignments that are in progress count as complete on both sides. */
+    /** A broker's load before and after the plan. Both values treat running reassignments as complete. */
     public record BrokerChange(BrokerCapacity broker, Load before, Load after) {
     }
 
-    /** The bytes that all moves copy. */
+    /** The total number of bytes that the reassignments copy. */
     public long copiedBytes() {
         return moves.stream().mapToLong(Move::copiedBytes).sum();
     }

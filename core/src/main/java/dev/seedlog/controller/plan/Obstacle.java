@@ -5,19 +5,19 @@ import dev.seedlog.metadata.MoveReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A goal that the plan does not reach.
+ * Explains why the plan cannot meet a goal.
  *
  * @param partition null if the obstacle concerns a whole broker
  * @param brokerId the broker that a replica should leave, or with REQUESTED go to; -1 with REPLICATION_FACTOR
  */
 public record Obstacle(MoveReason goal, @Nullable TopicPartition partition, int brokerId, Cause cause) {
-    /** The causes. */
+    /** Why a replica cannot be reassigned. */
     public enum Cause {
         /** No replica can be copied, because the partition has no leader. */
         NO_LEADER,
         /** A reassignment is in progress. */
         REASSIGNING,
-        /** No {@linkplain Availability#OPEN open} broker lacks the partition. */
+        /** There is no {@linkplain Availability#OPEN open} broker that does not already host the partition. */
         NO_BROKER,
         /** The open brokers are in racks that have the partition already. */
         LOSES_RACK,

@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A partition with the replicas that it has after the moves that are planned so far. */
+/** The planner's model of a partition, with its replicas after the reassignments planned so far. */
 final class PartitionModel {
     private final TopicImage topicImage;
     private final int topic;
@@ -60,7 +60,7 @@ final class PartitionModel {
         return replicas.get(0);
     }
 
-    /** The reason why no move of this partition can begin; null if one can. */
+    /** Why this partition cannot be reassigned now; null if it can. */
     Obstacle.@Nullable Cause hindrance() {
         if (image.assignment().isChanging()) {
             return Obstacle.Cause.REASSIGNING;

@@ -7,14 +7,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The movable partitions that each broker can give away during one {@link Leveling}. */
+/** Indexes the reassignable partitions by broker, for one {@link Leveling} pass. */
 final class PartitionsByBroker {
     /** A search ends after so many suitable partitions. More would cost time and improve little. */
     private static final int MAX_CANDIDATES = 16;
 
     private final ClusterModel cluster;
     private final List<List<PartitionModel>> held = new ArrayList<>();
-    /** The position after each broker's last search, so that all its partitions get their turn. */
+    /** Where each broker's last search ended, so that successive searches cover all of its partitions. */
     private final int[] cursors;
 
     /** @param holders the brokers that count as having a partition */

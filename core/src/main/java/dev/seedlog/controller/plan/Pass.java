@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A part of the planning that can be interrupted after each step. */
+/** A planning phase that can be paused after each step. */
 @FunctionalInterface
 interface Pass {
     Pass NONE = () -> false;

@@ -12,16 +12,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the moves that take a cluster to its goals. The plan is a pure function of the metadata and of the sizes of
- * logs and disks. The partitions of a topic are assumed to have a similar load, so no rates are needed.
+ * Computes the reassignments that make a cluster meet its goals. The plan is a pure function of the metadata, log sizes
+ * and disk sizes. A topic's partitions are assumed to have similar traffic, so no throughput metrics are needed.
  *
- * <p>The goals have an order, and none is served at the cost of an earlier one:
+ * <p>The goals are ordered by priority, and no goal is pursued at the expense of an earlier goal:
  *
  * <ol>
- *   <li>the operator's requests, brokers that leave, racks, and room on disks ({@link HardGoals});
+ *   <li>operator requests, draining brokers, rack diversity and free disk space ({@link HardGoals});
  *   <li>equal counts of each topic's replicas, then of all replicas ({@link EvenCounts});
- *   <li>similar bytes ({@link EvenBytes});
- *   <li>equal counts of preferred leaders, which costs no copy.
+ *   <li>similar disk usage ({@link EvenBytes});
+ *   <li>equal counts of preferred leaders, which requires no data copying.
  * </ol>
  *
  * <p>The planner changes a model of the cluster, one replica at a time. Each change improves one goal, so the passes
@@ -30,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * broker     1    2    3    4 (new)
  * before    ABCD ABCD ABCD  -          four partitions with three replicas each
- * after      BCD A CD AB D  ABC        three moves, the fewest that make the counts equal
+ * after      BCD A CD AB D  ABC        three reassignments, the fewest that make the counts equal
  * </pre>
  *
- * <p>Invariants: a move keeps the number of a partition's replicas and racks, unless an operator has asked otherwise or
- * its broker is {@linkplain Availability#LOST lost}. Replicas go only to open brokers with room. A finished plan leaves
- * nothing to plan, because the passes depend on nothing but the model.
+ * <p>Invariants: a reassignment preserves the replication factor and does not reduce the number of racks, unless an
+ * operator requested otherwise or the source broker is {@linkplain Availability#LOST lost}. Replicas go only to
+ * available brokers with free capacity. Planning again after a plan has been executed finds nothing to do, because the
+ * passes depend only on the model.
  */
 public final class Planner {
     private final ClusterModel cluster;

@@ -1,5 +1,5 @@
 /**
- * Plans where replicas should be, as a pure function. It starts no move; {@code controller.balance} does. Begin with
+ * Computes replica reassignments as a pure function; {@code controller.balance} executes them. Start with
  * {@link dev.seedlog.controller.plan.Planner}.
  */
 @NullMarked

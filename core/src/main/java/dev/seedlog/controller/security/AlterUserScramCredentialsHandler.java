@@ -32,10 +32,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles AlterUserScramCredentials, version 0 (KIP-554): sets and deletes credentials of SCRAM. All changes of a user
- * are made or none. Clients send salted passwords; the metadata only has keys that are derived from them.
+ * Handles AlterUserScramCredentials, version 0 (KIP-554), which sets and deletes SCRAM credentials. The changes for
+ * each user are atomic. Clients send salted passwords, and the metadata stores only keys derived from them.
  *
- * <p>Unlike in Kafka, one request can set a user's credentials of both mechanisms.
+ * <p>Unlike in Kafka, one request can set a user's credentials for both SCRAM mechanisms.
  */
 public final class AlterUserScramCredentialsHandler {
 
@@ -139,7 +139,10 @@ public final class AlterUserScramCredentialsHandler {
             super(Api.ALTER_USER_SCRAM_CREDENTIALS, Call::read, AlterUserScramCredentialsResponse::read);
         }
 
-        /** Reads a request and copies its bytes, because it may wait for the controller for several turns. */
+        /**
+         * Reads a request and copies its bytes, because it may wait for the controller for several event loop
+         * iterations.
+         */
         private static AlterUserScramCredentialsRequest read(WireReader in, short version) {
             AlterUserScramCredentialsRequest request = AlterUserScramCredentialsRequest.read(in, version);
             return request.toBuilder().upsertions(request.upsertions().stream().map(upsertion -> upsertion.toBuilder()

@@ -24,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles CreateDelegationToken, versions 1 to 3 (KIP-48). Since version 3, the owner can be another user than the
- * client (KIP-373).
+ * Handles CreateDelegationToken, versions 1 to 3 (KIP-48). Since version 3, the owner can be a different user from the
+ * requester (KIP-373).
  */
 public final class CreateDelegationTokenHandler {
 
@@ -96,7 +96,7 @@ public final class CreateDelegationTokenHandler {
         return renewers;
     }
 
-    /** Reads a response and copies its bytes, because it is sent to the client in a later turn. */
+    /** Reads a response and copies its bytes, because it is sent to the client in a later event loop iteration. */
     private static CreateDelegationTokenResponse read(WireReader in, short version) {
         CreateDelegationTokenResponse response = CreateDelegationTokenResponse.read(in, version);
         return response.toBuilder().hmac(BufferSlice.of(response.hmac().toByteArray())).build();

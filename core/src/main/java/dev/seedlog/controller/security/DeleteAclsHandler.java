@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Handles DeleteAcls, versions 1 to 3: deletes the ACLs that filters select. */
+/** Handles DeleteAcls, versions 1 to 3: deletes the ACLs that match the request's filters. */
 public final class DeleteAclsHandler {
 
     /** The request as nodes send it to the active controller. */

@@ -18,7 +18,7 @@ import java.util.List;
 
 /**
  * Handles ExpireDelegationToken, versions 1 to 2 (KIP-48): changes the expiration of a token. A negative period removes
- * the token at once, even if it has expired.
+ * the token immediately, even if it has expired.
  */
 public final class ExpireDelegationTokenHandler {
 
@@ -60,7 +60,9 @@ public final class ExpireDelegationTokenHandler {
                 ExpireDelegationTokenResponse.builder().expiryTimestampMs(expires).build());
     }
 
-    /** Reads a request and copies its bytes, because it may wait for the controller for several turns. */
+    /**
+     * Reads a request and copies its bytes, because it may wait for the controller for several event loop iterations.
+     */
     private static ExpireDelegationTokenRequest read(WireReader in, short version) {
         ExpireDelegationTokenRequest request = ExpireDelegationTokenRequest.read(in, version);
         return request.toBuilder().hmac(BufferSlice.of(request.hmac().toByteArray())).build();

@@ -50,7 +50,9 @@ public final class RenewDelegationTokenHandler {
                 RenewDelegationTokenResponse.builder().expiryTimestampMs(expires).build());
     }
 
-    /** Reads a request and copies its bytes, because it may wait for the controller for several turns. */
+    /**
+     * Reads a request and copies its bytes, because it may wait for the controller for several event loop iterations.
+     */
     private static RenewDelegationTokenRequest read(WireReader in, short version) {
         RenewDelegationTokenRequest request = RenewDelegationTokenRequest.read(in, version);
         return request.toBuilder().hmac(BufferSlice.of(request.hmac().toByteArray())).build();

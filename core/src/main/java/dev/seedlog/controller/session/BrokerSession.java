@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The session of a broker, from its heartbeats. It is not in the log. */
+/** The active controller's heartbeat state for one broker. It is kept only in memory. */
 public final class BrokerSession {
 
     private static final long NONE = -1;
@@ -74,7 +74,7 @@ public final class BrokerSession {
         }
     }
 
-    /** Ends a controlled shutdown, because a fenced broker may stop at once. */
+    /** Ends a controlled shutdown, because a fenced broker may stop immediately. */
     public void endShutdown() {
         shutdownOffset = NONE;
     }

@@ -37,7 +37,7 @@ public final class BrokerSessions {
         fencedEarly = false;
     }
 
-    /** The figures of disks and logs from the heartbeats. */
+    /** The disk usage and log sizes that brokers report in heartbeats. */
     public StorageReports storage() {
         return storage;
     }

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The sizes of a broker's logs at one moment.
+ * A snapshot of one broker's log sizes.
  *
  * @param round the last request for sizes before they arrived
  * @param deletedBytes the size of logs that the broker has deleted, and that are still on its disks

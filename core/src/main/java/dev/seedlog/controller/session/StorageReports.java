@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * The figures of the brokers' disks and logs. Each heartbeat has the used space. The sizes of the logs are many, so a
- * broker sends them only when the response to its heartbeat has asked. Kafka's brokers send neither.
+ * Collects the disk usage and log sizes that brokers report. Every heartbeat includes the disk usage. The list of log
+ * sizes is large, so a broker sends it only when a heartbeat response asks for it. Apache Kafka brokers report neither.
  */
 public final class StorageReports {
     private static final int PERCENT = 100;

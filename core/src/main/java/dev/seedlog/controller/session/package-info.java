@@ -1,5 +1,6 @@
 /**
- * The active controller's knowledge from heartbeats. It is not in the log, so the next controller starts without it.
+ * Holds what the active controller learns from broker heartbeats. This state is not in the metadata log, so a newly
+ * elected controller starts without it.
  */
 @NullMarked
 package dev.seedlog.controller.session;

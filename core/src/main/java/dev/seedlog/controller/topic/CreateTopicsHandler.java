@@ -44,8 +44,8 @@ import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
 /**
- * Handles CreateTopics, versions 2 to 7. Each topic is created or rejected on its own. The response has the order of
- * the request, followed by duplicate names, which are rejected.
+ * Handles CreateTopics, versions 2 to 7. Each topic is created or rejected on its own. Results are returned in request
+ * order, except that duplicate names are rejected and listed last.
  */
 public final class CreateTopicsHandler {
 
