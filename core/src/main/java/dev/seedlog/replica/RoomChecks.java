@@ -47,7 +47,7 @@ public final class RoomChecks {
         check();
     }
 
-    /** Stops for good. */
+    /** Stops permanently. */
     public void stop() {
         spaces().forEach(space -> space.listen(() -> {}));
         timer.stop();

@@ -38,7 +38,7 @@ public final class SeedlogFeature {
 
     /**
      * The reason why the level cannot be set, apart from the brokers; null if it can. Only voters count, because the
-     * registration of a removed controller stays for ever.
+     * registration of a removed controller stays forever.
      *
      * @param otherVoters the voters besides the active controller
      */

@@ -133,7 +133,7 @@ public final class BrokerRegistrationHandler {
     /**
      * Whether the broker still has all data of its previous registration (KIP-966). The previous process may have died
      * before it learned of its registration. A Seedlog broker must then read the metadata and retry, because only it
-     * knows whether data was lost since. Kafka would repeat the same epoch for ever, so its shutdown counts as unclean.
+     * knows whether data was lost since. Kafka would repeat the same epoch forever, so its shutdown counts as unclean.
      */
     private static boolean hasLostNothing(BrokerRegistrationRequest request, @Nullable BrokerImage existing) {
         IntactSinceField intact = IntactSinceField.in(request);
