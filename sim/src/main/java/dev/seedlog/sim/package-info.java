@@ -1,14 +1,21 @@
 /**
- * Runs whole clusters in the simulated world. {@code run.SeedRun} runs a plan to its verdict: {@code draw}
- * has plans and draws them, {@code cluster} has the nodes, {@code workload} the clients, {@code fault} injects faults
- * into both, {@code oracle} checks the run, {@code report} explains it. {@code replay} saves and shrinks plans.
- * {@code page} draws a run as a web page.
+ * Deterministic simulation testing of complete clusters. A plan describes the nodes, settings, workload and faults of a
+ * run, and {@code run.SeedRun} executes the plan and returns a verdict. The main packages are:
+ * <ul>
+ * <li>{@code draw} defines plans and generates them from seeds.
+ * <li>{@code cluster} contains the nodes, and {@code workload} contains the clients.
+ * <li>{@code fault} injects faults into nodes and clients.
+ * <li>{@code oracle} checks the run, and {@code report} explains failures.
+ * <li>{@code replay} saves and shrinks plans.
+ * <li>{@code page} renders a run in the timeline viewer, which is a web page.
+ * </ul>
  *
- * <p>Each package uses only those to its left: {@code workload, draw, report, cluster, fault, oracle}, then {@code
- * dev.seedlog.sim.driver}, then {@code run, replay, page}.
+ * <p>A package may depend only on the packages before it in this list:
+ * {@code workload, draw, report, cluster, fault, oracle}, then {@code dev.seedlog.sim.driver}, then
+ * {@code run, replay, page}.
  *
- * <p>{@code driver.SimulatedCluster} is the one driver: seeds, properties, scenarios and tests run on it, with the
- * same oracle, timeline and verdict. {@code scenario} adds the verbs of stories to it.
+ * <p>Random seeds, property tests, scenarios and other tests all run on {@code driver.SimulatedCluster}, so they share
+ * the same oracle, timeline and verdict. The {@code scenario} package adds an API for step-by-step tests.
  */
 @NullMarked
 package dev.seedlog.sim;

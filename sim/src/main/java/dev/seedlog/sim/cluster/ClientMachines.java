@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The machines of a run's clients. Each client has its own. */
+/** The simulated hosts on which clients run. Each client has its own host. */
 public final class ClientMachines {
 
     private final SimWorld world;
@@ -21,7 +21,7 @@ public final class ClientMachines {
         this.world = world;
     }
 
-    /** Starts a client on a new machine. */
+    /** Starts a client on a new host. */
     public SimNode start(String name, NodeProgram program) {
         SimNode machine = world.node(name);
         all.add(machine);
@@ -32,12 +32,12 @@ public final class ClientMachines {
         return machine;
     }
 
-    /** All machines, in the order of their start. The list grows when a client starts. */
+    /** All client hosts, in start order. The list grows when a client starts. */
     public List<SimNode> all() {
         return Collections.unmodifiableList(all);
     }
 
-    /** The clients that may be killed, by machine. The map grows when such a client starts. */
+    /** The clients that may be killed, by host. The map grows when such a client starts. */
     public Map<SimNode, KillableProgram> killable() {
         return Collections.unmodifiableMap(killable);
     }

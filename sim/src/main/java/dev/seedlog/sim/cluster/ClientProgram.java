@@ -13,11 +13,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client process with one shard, which connects to a cluster and then runs the code of a test.
+ * A single-threaded simulated client process that connects to a cluster and then runs test code.
  *
- * @param bootstrap the brokers that it asks for metadata
- * @param settings its timeouts and versions
- * @param onStart creates producers, consumers or admin clients on its connections, in the first turn
+ * @param bootstrap the bootstrap servers
+ * @param settings the client's timeouts and API versions
+ * @param onStart called in the first event loop iteration to create producers, consumers or admin clients
  */
 public record ClientProgram(
         List<HostPort> bootstrap, ClientSettings settings, BiConsumer<ShardEnv, ClusterClient> onStart)

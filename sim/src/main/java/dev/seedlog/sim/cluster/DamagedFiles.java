@@ -7,19 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds damage in the logs on simulated disks: the bytes that a fault has changed, and what the broker has noticed. */
+/**
+ * Finds corrupt logs on simulated disks. A log counts as corrupt if a fault has changed its bytes or if the broker has
+ * marked it as corrupt.
+ */
 public final class DamagedFiles {
 
     private DamagedFiles() {
     }
 
-    /** Whether the broker has marked a log as damaged. The directory may be null. */
+    /** Whether the broker has marked a log as corrupt. The directory may be null. */
     public static boolean isMarked(SimDisk disk, @Nullable String directory) {
         return directory != null && disk.names(directory, false).stream().map(DamageMarker::of)
                 .anyMatch(marker -> marker != null && !marker.equals(DamageMarker.INCOMPLETE));
     }
 
-    /** Whether a broker's log of a partition has damaged bytes, or is marked as damaged. */
+    /** Whether the broker's log for the partition contains corrupt bytes or is marked as corrupt. */
     public static boolean isDamaged(ServerNode server, TopicPartition partition) {
         SimDisk disk = server.node().disk();
         String directory = server.directoryOf(partition);
@@ -27,7 +30,7 @@ public final class DamagedFiles {
                 .anyMatch(name -> disk.isDamaged(directory + "/" + name));
     }
 
-    /** All replicas with damage. */
+    /** All corrupt replicas. */
     public static List<String> damagedReplicas(ServerCluster cluster) {
         List<String> damaged = new ArrayList<>();
         cluster.metadata().newest().topics().byId().values().forEach(topic -> topic.partitions().forEach(

@@ -3,13 +3,19 @@ package dev.seedlog.sim.cluster;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Divides the bytes of one direction of a connection into frames. It only copies those that its receiver wants. */
+/**
+ * Splits the byte stream in one direction of a connection into Kafka protocol frames. Only the frames that the receiver
+ * asks for are copied.
+ */
 public final class FrameSplitter {
 
     /** The API key, version and correlation id of a request. A response begins with its correlation id. */
     public static final int HEAD_BYTES = 8;
 
-    /** Receives the frames, without their sizes. It may keep a frame, but not a head. */
+    /**
+     * Receives frames without their size prefix. The receiver may retain a complete frame, but must not retain the head
+     * (the first few bytes) of a frame.
+     */
     public interface Receiver {
         /** Whether to collect a frame, whose first {@link #HEAD_BYTES} are known, or all bytes of a shorter one. */
         boolean wants(ByteBuffer head, int sizeBytes);

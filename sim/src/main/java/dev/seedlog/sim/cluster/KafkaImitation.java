@@ -4,7 +4,10 @@ import dev.seedlog.env.Faults;
 import dev.seedlog.env.ShardEnv;
 import dev.seedlog.wire.frame.Dialect;
 
-/** The rare paths of a process that speaks {@link Dialect#KAFKA_3_9}. */
+/**
+ * Makes a node imitate Apache Kafka ({@link Dialect#KAFKA_3_9}). Wraps the node's fault injection hooks so that
+ * {@code imitatesKafka()} returns true.
+ */
 record KafkaImitation(Faults paths) implements Faults {
     /** The environment of a shard of such a process. */
     static ShardEnv in(ShardEnv env) {

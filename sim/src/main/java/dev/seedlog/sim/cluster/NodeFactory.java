@@ -11,7 +11,7 @@ import dev.seedlog.record.CodecInstances;
 import java.util.List;
 import java.util.Map;
 
-/** Creates the programs of nodes. */
+/** Creates the programs that simulated nodes run. */
 @FunctionalInterface
 public interface NodeFactory {
 

@@ -21,7 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of a replica on a node's simulated disk. If bytes are damaged at present, the original ones are read.
+ * A replica's log, read directly from the node's simulated disk. If a fault has corrupted bytes, the original bytes are
+ * read instead.
  *
  * @param firstOffset the base offset of its first segment
  * @param endOffset the offset after its last batch
@@ -114,7 +115,7 @@ public record ReplicaLog(long firstOffset, long endOffset, TreeMap<Long, Entry> 
         return forEachRecord(directory, batches -> forEachBatch(disk, directory, offset, batches), action);
     }
 
-    /** Reads the batches of an uploaded segment, up to the first one that is damaged. */
+    /** Reads the batches of an uploaded segment, up to the first corrupt batch. */
     public static ReplicaLog of(byte[] segment) {
         TreeMap<Long, Entry> records = new TreeMap<>();
         long end = forEachRecord("an uploaded segment", batches -> forEachBatch(segment, 0, 0, batches),

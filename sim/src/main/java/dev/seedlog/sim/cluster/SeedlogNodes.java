@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Creates nodes of this build. */
+/** Creates simulated nodes that run the current Seedlog build. */
 public final class SeedlogNodes implements NodeFactory {
 
     @Override

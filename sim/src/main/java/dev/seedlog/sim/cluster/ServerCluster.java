@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The nodes of a run. */
+/** The brokers and controllers of a simulated run. */
 public final class ServerCluster {
 
     private static final long FORMAT_NANOS = 30_000_000_000L;
@@ -35,7 +35,7 @@ public final class ServerCluster {
     }
 
     /**
-     * Creates a node with the id and the roles of another one, on a new machine. It is not one of the {@link #nodes}.
+     * Creates a node on a new host with the same id and roles as the original. It is not included in {@link #nodes}.
      */
     public ServerNode twinOf(ServerNode original) {
         return new ServerNode(world.node("twin-" + original.id()), new SeedlogNodes(), plan,
@@ -87,12 +87,12 @@ public final class ServerCluster {
         return nodes.stream().filter(each -> each.id() == id && each.isBroker()).findFirst();
     }
 
-    /** The node on a machine; empty for a client's machine. */
+    /** The node that runs on the host, or empty for a client host. */
     public Optional<ServerNode> on(SimNode machine) {
         return nodes.stream().filter(each -> each.node() == machine).findFirst();
     }
 
-    /** The machines of the nodes. */
+    /** The hosts on which the nodes run. */
     public List<SimNode> machines() {
         return nodes.stream().map(ServerNode::node).toList();
     }

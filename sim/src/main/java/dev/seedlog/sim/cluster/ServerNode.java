@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A node under test: how it is started, and started again. */
+/** A simulated broker or controller, with the configuration needed to start and restart it. */
 public final class ServerNode {
 
     /** The metric that is 1 on the active controller. */
@@ -152,7 +152,7 @@ public final class ServerNode {
         return new HostPort(node.host(), controllerPort);
     }
 
-    /** Its controller may move as soon as there are enough others. */
+    /** Allows the node's controller to change its port once there are enough other voters. */
     void mayMove(BooleanSupplier enoughOthers) {
         mayMove = enoughOthers;
     }
@@ -164,7 +164,7 @@ public final class ServerNode {
         addListenerForUsers();
     }
 
-    /** With an authorizer, brokers have another listener, where users log in. */
+    /** If an authorizer is configured, brokers get an additional listener on which users authenticate. */
     private void addListenerForUsers() {
         if (settings.containsKey(RunSettings.AUTHORIZER) && isBroker()) {
             settings.merge("listeners", "GUESTS://" + topology.host(member) + ":" + GuestUser.PORT,
@@ -246,7 +246,7 @@ public final class ServerNode {
         node.start(1, new RecoverProgram(configWith(overrides), CodecInstances.pureJava(), options, out));
     }
 
-    /** Its process, on its machine. */
+    /** The node's simulated process and host. */
     public SimNode node() {
         return node;
     }
@@ -347,7 +347,10 @@ public final class ServerNode {
         return setting(METADATA_LOG_DIR, directories.get(0));
     }
 
-    /** The directory of a partition's log; null if it has none, or two at the moment because the replica moves. */
+    /**
+     * The directory of the partition's log. Null if the node has no such log, or currently has two copies because of a
+     * log directory move.
+     */
     public @Nullable String directoryOf(TopicPartition partition) {
         String found = null;
         for (String directory : directories) {

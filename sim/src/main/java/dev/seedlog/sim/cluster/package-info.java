@@ -1,4 +1,4 @@
-/** The simulated machines of a run: the nodes under test and the clients. */
+/** The simulated hosts of a run: the nodes under test and the clients. */
 @NullMarked
 package dev.seedlog.sim.cluster;
 

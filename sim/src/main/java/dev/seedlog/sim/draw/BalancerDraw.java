@@ -5,8 +5,9 @@ import dev.seedlog.env.RandomSource;
 import dev.seedlog.sim.workload.operator.BalancerProgram;
 
 /**
- * Draws the clusters whose brokers come and go. Their settings for the balancer give them a {@link BalancerProgram}.
- * Throttles are low and brokers count as dead after seconds, so that faults meet moves.
+ * Generates clusters in which brokers are added and removed, to test the balancer. A plan that contains these balancer
+ * settings also runs a {@link BalancerProgram}. Replication throttles are low and brokers are considered dead within
+ * seconds, so that faults overlap with reassignments.
  */
 public final class BalancerDraw {
 

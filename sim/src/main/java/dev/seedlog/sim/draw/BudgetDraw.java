@@ -6,8 +6,9 @@ import dev.seedlog.metadata.SupportedFeatures;
 import java.util.Map;
 
 /**
- * Draws whether a seed stays within the fault budget: then acknowledged records with acks=all survive. The
- * configuration is changed so that the seed's faults fit into the budget.
+ * Randomly decides whether a run stays within the fault budget, that is, injects only faults that records acknowledged
+ * with acks=all must survive. If so, adjusts the cluster configuration so that the cluster can tolerate the run's
+ * faults.
  */
 final class BudgetDraw {
 

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Draws the operator of a seed's cluster. */
+/**
+ * Generates the plan for the simulated cluster operator, a client that runs reassignments, elections and similar
+ * actions.
+ */
 final class ClusterDraw {
 
     private static final long MILLI = 1_000_000;
@@ -42,13 +45,13 @@ final class ClusterDraw {
             drawn.add(ClusterAction.ELECT_UNCLEAN);
         }
         for (ClusterAction action : ClusterAction.values()) {
-            // Each action is drawn for all seeds, so that a new one changes only those after it.
+            // Always consume a random number per action, so that adding an action affects only the later actions.
             boolean wanted = random.nextInt(100) >= LEFT_OUT_PERCENT;
             if (wanted && possible.contains(action)) {
                 drawn.add(action);
             }
         }
-        // Few clusters have dynamic voters, so all of them change their voters often. They begin with a single one.
+        // Few clusters have dynamic voters, so those clusters change voters often. They start with a single voter.
         Stream.of(ClusterAction.ADD_VOTER, ClusterAction.ADD_VOTER, ClusterAction.REMOVE_VOTER)
                 .filter(possible::contains).forEach(drawn::add);
         ClientSettings client = new ClientSettings("operator", MILLI * List.of(1_000, 3_000, 10_000)

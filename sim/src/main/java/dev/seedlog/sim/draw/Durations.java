@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The exact text of a duration in a plan. It is written as {@code 0.25 s}, and also read as {@code 250ms}. */
+/**
+ * Formats and parses the durations in a plan without loss of precision. Durations are written as {@code 0.25 s}; the
+ * parser also accepts {@code 250ms}.
+ */
 public final class Durations {
 
     /** A number and a unit, with or without a blank between them. */

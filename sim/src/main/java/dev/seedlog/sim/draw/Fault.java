@@ -3,7 +3,7 @@ package dev.seedlog.sim.draw;
 import java.math.BigDecimal;
 
 /**
- * A fault of a {@link Plan}, as an immutable value. Its text has all of its components:
+ * An immutable description of one fault in a {@link Plan}. The text form includes every field:
  *
  * <pre>
  * kill node 2 at 12.4 s for 3 s
@@ -13,7 +13,8 @@ import java.math.BigDecimal;
  * rare-paths log.roll with probability 0.12
  * </pre>
  *
- * <p>A fault depends on no other fault, and not on the noise of the plan. So it keeps its meaning in a shorter list.
+ * <p>A fault does not depend on other faults or on the plan's noise seed, so it keeps its meaning when shrinking
+ * removes other faults.
  */
 public sealed interface Fault {
     /** The probability 1, in thousandths. */
@@ -28,14 +29,14 @@ public sealed interface Fault {
         return FaultParser.parse(text);
     }
 
-    /** The kind, whose id begins the fault's text. */
+    /** The fault kind. The fault's text form starts with the kind's id. */
     FaultKind kind();
 
     /** The moment at which a kill or a power cut hits its process. */
     enum Timing {
         /** At the time of the fault. */
         AT_ONCE(""),
-        /** During the next turn that writes to the disk, or after 2 s without one. */
+        /** During the next event loop iteration that writes to disk, or after 2 s if there is no write. */
         DURING_WRITE(" during a write"),
         /** Within 20 ms after a probe that is still rare in this run, or after 20 s without one. */
         AFTER_RARE_PATH(" after a rare path");
@@ -52,16 +53,16 @@ public sealed interface Fault {
     }
 
     /**
-     * A fault that hits a target at a time. It is skipped if the target does not exist then, or if the faults of the
-     * run have ended.
+     * A fault that is injected into a target at a given time. The fault is skipped if the target does not exist at that
+     * time, or if fault injection has already ended.
      *
      * @param kind a kind that is not {@linkplain FaultKind#lasting lasting}
      * @param target a target that the kind {@linkplain FaultKind#accepts accepts}
      * @param atMs the virtual time, as in the timeline of the run
      * @param durationMs how long the fault lasts, or the process stays down; 0 if the kind has no duration
      * @param timing {@link Timing#AT_ONCE}, unless the kind is a kill or a power cut
-     * @param variant the seed of all other details, such as the peers of a partition or the bit that flips; 0 if the
-     *     kind has none
+     * @param variant the seed of all other details, such as the peers in a network partition or the bit that flips; 0
+     *     if the kind has none
      */
     record Scheduled(FaultKind kind, Target target, int atMs, int durationMs, Timing timing, int variant)
             implements Fault {
@@ -75,7 +76,7 @@ public sealed interface Fault {
                     "waits for a window, so it cannot also happen" + timing.text);
         }
 
-        /** A fault that happens at once, in its variant 0. */
+        /** Creates a fault with immediate timing and variant 0. */
         public Scheduled(FaultKind kind, Target target, int atMs, int durationMs) {
             this(kind, target, atMs, durationMs, Timing.AT_ONCE, 0);
         }
@@ -103,7 +104,8 @@ public sealed interface Fault {
     }
 
     /**
-     * A rare path that production code is forced to take, until the faults end.
+     * Forces production code to take a legal but unusual code path until fault injection ends. FoundationDB calls this
+     * technique "buggify".
      *
      * @param id the argument of {@code Faults.at}
      * @param permille the probability for each call, from 1 to 1000
@@ -126,7 +128,7 @@ public sealed interface Fault {
     }
 
     /**
-     * A condition of all links during the whole run.
+     * A network condition that applies to all links for the entire run.
      *
      * @param kind {@link FaultKind#SLOW_PERIODS} or {@link FaultKind#CHUNKS}
      * @param permille the probability for each period of a link or for each connection, from 1 to 1000

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Draws a list of faults, for a seed and for a jqwik arbitrary alike. Each kind has a random stream of its own, so a
- * mix without one kind has the same faults of all other kinds.
+ * Generates a random list of faults, for both seeded runs and jqwik arbitraries. Each fault kind uses its own random
+ * stream, so disabling one kind does not change the faults of the other kinds.
  */
 public final class FaultDraw {
     private static final long NANOS_PER_MS = 1_000_000;
@@ -39,7 +39,9 @@ public final class FaultDraw {
         return 1 + random.nextInt(bound);
     }
 
-    /** Draws the faults of a run: first the lasting ones, then the scheduled ones in the order of their times. */
+    /**
+     * Generates a run's faults: first the faults that last for the entire run, then the scheduled faults in time order.
+     */
     public List<Fault> draw(long durationNanos) {
         List<Scheduled> scheduled = new ArrayList<>();
         for (FaultKind kind : FaultKind.values()) {
@@ -98,7 +100,7 @@ public final class FaultDraw {
         return switch (kind) {
             case KILL, POWER_CUT, CLEAN_RESTART, LOST_DISK -> 1 + random.nextInt(maxDownMs);
             case CARELESS_OPERATOR -> maxDownMs;
-            // Long durations are as likely as short ones, because old records and the store are rarely used.
+            // Durations are uniformly distributed, because old records and the object store are rarely accessed.
             case BIT_ROT, MISDIRECTED_WRITE, STORE_OUTAGE, SLOW_STORE, BAD_STORE_READ, DAMAGED_OBJECT, WRONG_STORE ->
                     1 + random.nextInt(kind.maxDurationMs());
             default -> kind.hasDuration() ? mostlyShortMs(random, kind.maxDurationMs()) : 0;

@@ -4,13 +4,13 @@ import dev.seedlog.simworld.Hits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kinds of faults. Each seed draws which of them it has, and how often; {@code --without} disables some. See
- * specs/FAULTS.md.
+ * The kinds of faults that the simulator can inject. The seed determines which kinds occur in a run and how often, and
+ * {@code --without} disables selected kinds. See specs/FAULTS.md.
  */
 public enum FaultKind {
-    /** A node is killed, between turns or within one. */
+    /** A node is killed, either between event loop iterations or during an iteration. */
     KILL("kill", null, Scope.NODE, 3_000),
-    /** A machine loses its power, between turns or within one. */
+    /** A host loses power, either between event loop iterations or during an iteration. */
     POWER_CUT("power-cut", null, Scope.NODE, 3_000),
     /** A node is shut down and started again. */
     CLEAN_RESTART("clean-restart", null, Scope.NODE, 3_000),
@@ -34,7 +34,7 @@ public enum FaultKind {
     RESET("reset", Hits.Kind.RESET, Scope.NODE, 0),
     /** Connections become half-open. */
     HALF_OPEN("half-open", Hits.Kind.HALF_OPEN, Scope.NODE, 0),
-    /** A machine refuses new connections for a while. */
+    /** A host refuses new connections for a while. */
     REFUSE("refuse", Hits.Kind.REFUSED, Scope.NODE, 5_000),
     /** Links are slow for a while. */
     SLOW_LINK("slow-link", Hits.Kind.DEGRADED, Scope.NODE, 10_000),
@@ -72,7 +72,7 @@ public enum FaultKind {
     CONTROLLER_CHAIN("controller-chain", null, Scope.ACTIVE_CONTROLLER, 0),
     /** All controllers lose their power during a commit. */
     BLACKOUT("blackout", null, Scope.ALL_CONTROLLERS, 0),
-    /** A node is killed, and its machine loses its power soon after the restart. */
+    /** A node is killed, and its host loses power soon after the restart. */
     RELAPSE("relapse", null, Scope.NODE, 0),
     /** A node is killed, and checkpoints, indexes and leader epochs are deleted before the restart. */
     LOST_CHECKPOINTS("lost-checkpoints", null, Scope.NODE, 0),
@@ -82,14 +82,14 @@ public enum FaultKind {
     STORE_OUTAGE("store-outage", Hits.Kind.STORE_FAILED, Scope.BROKER, 20_000),
     /** The object store is slow, loses responses, or applies writes after their timeout. */
     SLOW_STORE("slow-store", Hits.Kind.STORE_DELAYED, Scope.BROKER, 15_000),
-    /** Responses of the object store have a flipped bit, or lack their end. */
+    /** Object store responses have a flipped bit or are truncated. */
     BAD_STORE_READ("bad-store-read", Hits.Kind.STORE_MISREAD, Scope.BROKER, 10_000),
-    /** A manifest is deleted or damaged, or an object whose records the leader still has. */
+    /** Deletes or corrupts either a manifest or an object whose records the leader still has locally. */
     DAMAGED_OBJECT("damaged-object", null, Scope.BROKER, 12_000),
     /** One broker or all restart with an empty store, or with an earlier copy. */
     WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000);
 
-    /** The targets among which the faults of a kind are drawn. */
+    /** The set of targets from which the generator chooses for a fault kind. */
     enum Scope {
         NODE, BROKER, PARTITION_LEADER, ACTIVE_CONTROLLER, ALL_CONTROLLERS, CLIENT, KILLABLE_CLIENT, MACHINE, WHOLE_RUN
     }
@@ -116,7 +116,7 @@ public enum FaultKind {
         return hit;
     }
 
-    /** Whether it is a property of the whole run. */
+    /** Whether faults of this kind apply to the entire run. */
     public boolean lasting() {
         return scope == Scope.WHOLE_RUN;
     }
@@ -125,7 +125,7 @@ public enum FaultKind {
         return scope;
     }
 
-    /** The longest duration that is drawn. */
+    /** The longest duration that is generated. */
     int maxDurationMs() {
         return maxDurationMs;
     }
@@ -165,7 +165,7 @@ public enum FaultKind {
         };
     }
 
-    /** The mean time between two drawn faults, in percent of the usual one. */
+    /** The mean interval between generated faults of this kind, as a percentage of the usual interval. */
     int gapPercent() {
         return switch (this) {
             // The fault budget often forbids the first two at their moment, and rotten bytes often stay unread.

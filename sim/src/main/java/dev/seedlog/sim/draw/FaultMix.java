@@ -5,11 +5,12 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The rates from which a {@link FaultDraw} draws faults. A kind that is in neither map never happens.
+ * The rates at which {@link FaultDraw} generates faults. A fault kind that is in neither map never happens.
  *
  * @param meanNanos the mean time between two faults of a kind
- * @param lastingPermille the probability of each lasting kind, in thousandths; for rare paths, the share that is forced
- * @param inTurnPermille the share of kills and power cuts that wait for a write or a rare path, in thousandths
+ * @param lastingPermille the probability of each kind that lasts for the entire run, in thousandths; for rare paths,
+ *     the fraction that is forced
+ * @param inTurnPermille the fraction of kills and power cuts that wait for a write or a rare path, in thousandths
  * @param maxDownNanos the longest downtime of a node
  */
 public record FaultMix(

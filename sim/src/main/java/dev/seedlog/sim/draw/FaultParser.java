@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a {@link Fault} from its text. */
+/** Parses the text form of a {@link Fault}. */
 final class FaultParser {
 
     private static final String DECIMAL = "\\d{1,6}(?:\\.\\d{1,3})?";

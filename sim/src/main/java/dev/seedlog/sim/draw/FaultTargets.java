@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The targets among which a {@link FaultDraw} chooses. A scope without targets gets no faults.
+ * The candidate targets from which {@link FaultDraw} chooses. No faults are generated for a scope that has no targets.
  *
  * @param nodes nodes, by id or by role
- * @param brokers those of them with the broker role
+ * @param brokers the nodes with the broker role
  * @param leaders the leaders of replicated partitions
- * @param metadataLogs the metadata logs that may be damaged
+ * @param metadataLogs the metadata logs that may be corrupted
  * @param clients all clients
  * @param killableClients the clients that may be killed
  */
@@ -104,7 +104,7 @@ public record FaultTargets(
         return Integer.parseInt(plan.settings().node().getOrDefault(key.name(), key.defaultText()));
     }
 
-    /** Draws a target in a scope. */
+    /** Picks a random target in the scope. */
     Optional<Target> draw(FaultKind.Scope scope, RandomSource random) {
         List<Target> candidates =
                 switch (scope) {

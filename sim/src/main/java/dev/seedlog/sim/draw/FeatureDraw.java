@@ -8,8 +8,8 @@ import dev.seedlog.metadata.MetadataVersion;
 import dev.seedlog.metadata.SupportedFeatures;
 
 /**
- * Draws the initial features of a cluster. Most have the defaults, some have no eligible leader replicas, and some an
- * older metadata version.
+ * Generates a cluster's initial feature levels. Most clusters use the defaults, some disable eligible leader replicas,
+ * and some use an older metadata version.
  */
 final class FeatureDraw {
 
@@ -20,7 +20,7 @@ final class FeatureDraw {
     }
 
     /**
-     * Draws the features.
+     * Generates the feature levels.
      *
      * @param eligible a stream that decides on eligible leader replicas
      * @param versions a stream that decides on the metadata version

@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Moves the classic groups of a plan to the consumer protocol (KIP-848). A quarter of the groups stay classic. Of the
- * others, half are mixed: their members use both protocols, and some change theirs at a restart.
+ * Randomly converts the classic groups in a plan to the consumer protocol (KIP-848). A quarter of the groups stay
+ * classic. Half of the remaining groups are mixed: they have members of both protocols, and some members switch
+ * protocol when they restart.
  */
 final class GroupProtocolDraw {
 
@@ -120,7 +121,7 @@ final class GroupProtocolDraw {
                 classic.meanCommitNanos(), behavior);
     }
 
-    /** A classic member owns partitions by name, so a mixed group reads no topic that is created again. */
+    /** Classic members identify topics by name, so mixed groups avoid topics that are deleted and re-created. */
     private List<String> topics(MemberPlan member, Group group) {
         List<String> topics = new ArrayList<>();
         for (TopicPlan topic : work.topics()) {

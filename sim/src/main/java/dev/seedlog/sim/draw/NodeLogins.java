@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The configuration of clusters whose brokers log in to each other, on a listener of their own. */
+/** Configures inter-broker authentication on a dedicated listener. */
 final class NodeLogins {
 
     static final String LISTENER_KEY = "inter.broker.listener.name";
@@ -23,7 +23,7 @@ final class NodeLogins {
         settings.put("listener.name.nodes.plain.sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required username=node password=secret"
                         + " user_node=secret;");
-        // Channels log in again after the end of a session.
+        // Connections must re-authenticate when their session expires.
         settings.put("connections.max.reauth.ms", "20000");
         SETTINGS = Collections.unmodifiableMap(settings);
     }

@@ -19,7 +19,10 @@ import dev.seedlog.sim.workload.stubborn.StubbornProgram;
 import java.util.Arrays;
 import java.util.List;
 
-/** The clients that a plan has because of its topology or its settings, such as ACLs or several log directories. */
+/**
+ * The clients that are added to a run because of its topology or settings, for example when ACLs or multiple log
+ * directories are configured.
+ */
 public enum OptionalClient {
     /** Lets brokers create topics automatically, if their defaults differ from those of controllers. */
     TOPIC_USER("topic-user"),
@@ -52,7 +55,7 @@ public enum OptionalClient {
         return Arrays.stream(values()).filter(client -> client.isIn(plan) && !absent.contains(client)).toList();
     }
 
-    /** The name of the client and of its machine. */
+    /** The name of the client and of its host. */
     public String id() {
         return id;
     }

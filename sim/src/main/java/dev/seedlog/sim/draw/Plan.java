@@ -11,17 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Everything that decides a run: equal plans give equal traces. A seed draws a plan ({@link SwarmDraw}), and so do the
- * arbitraries of jqwik properties.
+ * The complete input of a simulated run. Equal plans produce identical traces. Plans are generated from a seed
+ * ({@link SwarmDraw}) or by jqwik arbitraries in property tests.
  *
- * <p>Any list of faults is legal. The fault budget is asked when a fault is injected, and a fault without its target
- * is skipped.
+ * <p>Any list of faults is valid. Each fault is checked at injection time against the fault budget (the faults that the
+ * cluster must tolerate), and a fault whose target does not exist is skipped.
  *
  * @param topology the nodes
- * @param settings the configuration of the nodes and of their world
+ * @param settings the configuration of the nodes and the simulated environment
  * @param workload the topics and the clients
  * @param faults the faults; those with equal times are injected in the order of the list
- * @param noiseSeed the seed of everything else: delays of links and disks, and random choices of nodes and clients
+ * @param noiseSeed the seed for all remaining randomness: network and disk delays, and the random choices of nodes and
+ *     clients
  */
 public record Plan(
         SimTopology topology, RunSettings settings, WorkloadPlan workload, List<Fault> faults, long noiseSeed) {
@@ -93,8 +94,8 @@ public record Plan(
     }
 
     /**
-     * Whether the fault budget allows damage in the metadata log of a node: it is no controller, or one of three or
-     * more static voters.
+     * Whether the fault budget allows corrupting the node's metadata log. True if the node is not a controller, or is
+     * one of at least three static voters.
      */
     public boolean mayDamageMetadataOf(int nodeId) {
         return !topology.nodes().member(nodeId).isController()

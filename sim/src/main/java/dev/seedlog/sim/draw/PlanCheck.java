@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the parts of a {@link Plan} that do not fit together, as after an edit of its file. */
+/** Validates a {@link Plan} and reports inconsistent parts, which can result from editing a plan file by hand. */
 public final class PlanCheck {
 
     private final Plan plan;

@@ -37,10 +37,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The default of each part of a {@link Plan}. A file overrides these values key by key.
+ * Default values for each part of a {@link Plan}. A plan file overrides these values key by key.
  *
- * <p>A new component of a record does not compile until it has a default here. Saved plans get that default, so choose
- * the one that keeps their behavior.
+ * <p>When you add a component to a plan record, the code does not compile until you add a default here. Existing plan
+ * files get that default, so choose a value that preserves their behavior.
  */
 public final class PlanDefaults {
 
@@ -98,10 +98,10 @@ public final class PlanDefaults {
                 "transaction.state.log.num.partitions", "1",
                 "share.coordinator.state.topic.num.partitions", "1",
                 "group.initial.rebalance.delay.ms", "500",
-                // Only batches below the checkpointed recovery point are damaged.
+                // Only batches below the checkpointed recovery point are corrupted.
                 "log.flush.offset.checkpoint.interval.ms", "2000",
                 "log.initial.task.delay.ms", "100",
-                // Clocks jump by hours, and only the scrubber finds damage that no client reads.
+                // Clocks jump by hours, and only the scrubber finds corrupt data that no client reads.
                 "log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE),
                 "seedlog.scrub.pause.ms", "20000"));
         return RunSettings.of(node).withDurationNanos(Nanos.ofMillis(endMs + AFTER_FAULTS_MS));

@@ -4,7 +4,7 @@ import dev.seedlog.node.Topology;
 import dev.seedlog.sim.draw.Fault.Scheduled;
 import java.util.List;
 
-/** Drops the drawn faults that the cluster or the fault budget of a plan rules out at any moment. */
+/** Filters out generated faults that could never be injected, given the plan's cluster topology and fault budget. */
 final class PossibleFaults {
 
     private PossibleFaults() {

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Draws share groups on the topics of a workload, with settings that let locks expire and logs be pruned in a run. */
+/**
+ * Generates share groups that consume a workload's topics. The settings are chosen so that acquisition locks expire and
+ * logs are pruned within a single run.
+ */
 final class QueueDraw {
 
     private static final int QUEUES_PERCENT = 30;
@@ -63,7 +66,7 @@ final class QueueDraw {
         return node;
     }
 
-    /** Draws the administrator and the workers of one group. */
+    /** Generates the administrator and the workers of one group. */
     private WorkloadPlan group(String groupId, boolean mayHaveDeadLetters) {
         List<String> topics = new ArrayList<>();
         work.topics().stream().filter(topic -> topics.isEmpty() || chance(60))

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The ids of all rare paths and probes, as in specs/FAULTS.md, without the probes that mark a violation. */
+/**
+ * The ids of all rare paths (unusual code paths that the simulator can force) and coverage probes, as listed in
+ * specs/FAULTS.md. Probes that indicate a violation are excluded.
+ */
 public final class RarePaths {
 
     private static final String RESOURCE = "rare-paths.txt";

@@ -6,12 +6,12 @@ import dev.seedlog.node.Topology;
 import java.util.Map;
 
 /**
- * Configurations in which brokers differ from controllers, if no node has both roles. {@code TopicDefaults} detects
- * topics with the values of the wrong role.
+ * Gives brokers and controllers different topic defaults in clusters without combined nodes. This lets
+ * {@code TopicDefaults} detect a topic that was created with the wrong role's defaults.
  *
- * @param partitions the partitions of a topic that is created on first use
- * @param replicas its replication factor
- * @param areOfBrokers whether brokers set these two; otherwise they leave them to the controllers
+ * @param partitions the partition count of an auto-created topic
+ * @param replicas the replication factor of an auto-created topic
+ * @param areOfBrokers whether brokers configure these two values; otherwise the controllers' values apply
  */
 public record RoleSettings(int partitions, int replicas, boolean areOfBrokers) {
 
@@ -22,9 +22,9 @@ public record RoleSettings(int partitions, int replicas, boolean areOfBrokers) {
     private static final String OF_CONTROLLERS = "7";
 
     /**
-     * Draws the values.
+     * Generates random settings.
      *
-     * @param replicas the value of controllers
+     * @param replicas the controllers' default replication factor
      */
     static RoleSettings draw(RandomSource random, int brokers, int replicas) {
         int partitions = 2 + random.nextInt(MAX_PARTITIONS - 1);

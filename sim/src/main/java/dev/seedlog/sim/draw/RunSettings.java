@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 /**
  * The settings of a {@link Plan}.
  *
- * @param node additional configurations of all nodes
+ * @param node additional settings for all nodes
  * @param features the initial features of the cluster
- * @param world the speeds of links, disks and turns; slow periods, chunks and rare paths are removed from it, because
- *     they are faults
+ * @param world the speeds of network links, disks and event loop iterations; slow periods, chunks and rare paths are
+ *     removed from it, because they are faults
  * @param durationNanos the time until the workload and the faults end
  * @param beyondBudget whether faults may destroy records that were acknowledged with acks=all
  * @param absentClients the optional clients that do not run, although the nodes are configured for them
@@ -49,7 +49,7 @@ public record RunSettings(
         return new RunSettings(node, ClusterFeatures.LATEST, SimOptions.calm(), 0, false, List.of());
     }
 
-    /** These settings with further configurations of all nodes. */
+    /** Returns a copy with additional settings for all nodes. */
     public RunSettings with(Map<String, String> configs) {
         Map<String, String> more = new TreeMap<>(node);
         more.putAll(configs);
@@ -82,7 +82,7 @@ public record RunSettings(
         return new RunSettings(node, features, world, durationNanos, beyond, absentClients);
     }
 
-    /** These settings with further absent clients. */
+    /** Returns a copy in which the given optional clients are also disabled. */
     RunSettings withoutClients(List<OptionalClient> clients) {
         return new RunSettings(node, features, world, durationNanos, beyondBudget,
                 Stream.concat(absentClients.stream(), clients.stream()).toList());

@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topology of a simulated run, with the addresses of its nodes and the settings that a seed draws for it.
+ * The topology of a simulated cluster, including node addresses and randomly generated cluster settings.
  *
  * @param nodes the nodes and their roles
  * @param replicas the replication factor
- * @param replication the configurations for replication
- * @param movingController the controller that may change its port in a restart, or 0. Only one does, because voters
- *     find each other with the addresses in the log
+ * @param replication the replication settings
+ * @param movingController the id of the controller that may change its port on restart, or 0. Only one controller may
+ *     do so, because voters locate each other by the addresses in the metadata log
  * @param racks the number of racks, or 0
- * @param roles configurations in which brokers differ from controllers
- * @param kafkaPercent the probability with which a node imitates Kafka, drawn at each of its starts
+ * @param roles the settings that differ between brokers and controllers
+ * @param kafkaPercent the probability that a node imitates Apache Kafka, evaluated each time the node starts
  */
 public record SimTopology(Topology nodes, int replicas, Map<String, String> replication,
         int movingController, int racks, @Nullable RoleSettings roles, int kafkaPercent) {
@@ -77,7 +77,8 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
     }
 
     /**
-     * Draws the nodes: a single one in half of the seeds, otherwise up to seven with one, three or five controllers.
+     * Generates a topology. Half of all seeds get a single node; the rest get up to seven nodes, with one, three or
+     * five controllers.
      */
     static SimTopology draw(RandomSource random) {
         boolean sole = random.nextInt(100) < SOLE_PERCENT;
@@ -145,7 +146,8 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
         }
         SimTopology dynamic =
                 new SimTopology(nodes.withDynamicVoters(), replicas, replication, mover, racks, roles, kafkaPercent);
-        // A controller that moves may only become a voter among enough others, which the operator sees to.
+        // A controller that changes its port may become a voter only if there are enough other voters. The simulated
+        // operator ensures that.
         return !moving && random.nextInt(100) < AUTO_JOIN_PERCENT ? dynamic.withReplication(AUTO_JOIN, "true")
                 : dynamic;
     }
@@ -221,7 +223,7 @@ public record SimTopology(Topology nodes, int replicas, Map<String, String> repl
 
     private List<Listener> listeners(Member member, int controllerPort) {
         List<Listener> listeners = new ArrayList<>();
-        // Without a host, clients are told the machine's name.
+        // If the listener's host is empty, the broker advertises the simulated host's name.
         listeners.add(new Listener("PLAINTEXT", new HostPort("", CLIENT_PORT)));
         if (replication.containsKey(NodeLogins.LISTENER_KEY)) {
             listeners.add(NodeLogins.listener(host(member)));

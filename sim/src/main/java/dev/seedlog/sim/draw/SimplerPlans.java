@@ -17,8 +17,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Simplifies a {@link Plan} by one step, for shrinking. Correct code passes each result, so a violation in it is never
- * caused by the simplification. Faults whose target is removed are removed with it.
+ * Generates shrinking candidates, each of which is one step simpler than a given {@link Plan}. A correct broker passes
+ * every candidate, so the simplification itself never causes a violation. Removing a fault's target also removes the
+ * fault.
  */
 public final class SimplerPlans {
 

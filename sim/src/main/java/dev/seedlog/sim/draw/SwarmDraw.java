@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Draws the plan of a seed. Each seed leaves some things out, so that others have more effect (swarm testing). */
+/**
+ * Generates a plan from a seed. Each seed disables a random subset of features and faults, so that the remaining ones
+ * are exercised more heavily (swarm testing).
+ */
 public final class SwarmDraw {
 
     static final String SNAPSHOT_BYTES = "metadata.log.max.record.bytes.between.snapshots";
@@ -56,7 +59,7 @@ public final class SwarmDraw {
         }
     }
 
-    /** Draws the plan of a seed, which is also the seed of its noise. */
+    /** Generates the plan for a seed. The same value becomes the plan's noise seed. */
     public static Plan draw(long seed) {
         SeededRandom root = new SeededRandom(seed);
         SwarmDraw draw = new SwarmDraw(root.fork("swarm"));
@@ -101,7 +104,7 @@ public final class SwarmDraw {
         }
         drawSnapshots(root.fork("snapshots"), node);
         if (root.fork("authorizer").nextInt(AUTHORIZED_RUNS) == 0) {
-            // Nodes and other clients do not log in, and may do everything.
+            // Nodes and other clients do not authenticate, and have all permissions.
             node.put(RunSettings.AUTHORIZER, "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
             node.put("super.users", "User:ANONYMOUS;User:node");
             drawMemory(root.fork("memory"), shards, node);
@@ -110,7 +113,7 @@ public final class SwarmDraw {
         drawDeleteRetention(root.fork("delete retention"), plan, mix, node);
         RandomSource moves = root.fork("throttled moves");
         if (plan.settings().logDirs().size() > 1 && moves.nextInt(2) == 0) {
-            // A slow move meets elections and truncations.
+            // Throttle log directory moves so that they overlap with elections and truncations.
             node.put("replica.alter.log.dirs.io.max.bytes.per.second", String.valueOf(100 + moves.nextInt(1_000)));
         }
         drawTurnBudget(root.fork("turn budget"), node);
@@ -124,7 +127,7 @@ public final class SwarmDraw {
         return plan.settings().with(node);
     }
 
-    /** Only batches below the checkpointed recovery point are damaged, and often only the scrubber reads them. */
+    /** Only batches below the checkpointed recovery point are corrupted, and often only the scrubber reads them. */
     private static void drawForDamage(RandomSource random, Map<String, String> node) {
         node.put("log.flush.offset.checkpoint.interval.ms", "2000");
         node.put("log.initial.task.delay.ms", "100");
@@ -160,7 +163,10 @@ public final class SwarmDraw {
         }
     }
 
-    /** In a quarter of the runs, a turn does so little work that ordinary batches continue in later turns. */
+    /**
+     * In a quarter of the runs, limits the work per event loop iteration so much that ordinary batches take several
+     * iterations.
+     */
     private static void drawTurnBudget(RandomSource random, Map<String, String> node) {
         if (random.nextInt(4) == 0) {
             node.put("seedlog.turn.max.work", String.valueOf(300 + random.nextInt(2_000)));
@@ -184,7 +190,7 @@ public final class SwarmDraw {
         }
     }
 
-    /** Draws configurations that most runs leave at their defaults. */
+    /** Randomizes settings that most runs leave at their defaults. */
     private static void drawRareSettings(RandomSource random, Map<String, String> node) {
         // No-op records in an idle cluster cost every run a tenth more events.
         node.put("metadata.max.idle.interval.ms", random.nextInt(4) == 0 ? "500" : "0");
@@ -205,7 +211,8 @@ public final class SwarmDraw {
         if (random.nextInt(4) == 0) {
             node.put("queued.max.requests", "1");
         }
-        // Nothing else may ever read a damaged batch. Frequent passes cost events, so most runs have few.
+        // The scrubber may be the only reader of a corrupt batch. Scrubbing adds simulation events, so most runs scrub
+        // infrequently.
         node.put("seedlog.scrub.pause.ms", random.nextInt(4) == 0 ? "2000" : "20000");
         node.put("seedlog.directory.epoch.interval.ms", random.nextInt(2) == 0 ? "3000" : "60000");
         // The logs of a run are far smaller than the default.
@@ -215,7 +222,7 @@ public final class SwarmDraw {
         }
     }
 
-    /** Draws the limit of open log files. In half of the runs it is so low that files are closed and opened again. */
+    /** Picks the limit on open log files. In half of the runs it is low enough that files are closed and reopened. */
     private static int openFiles(RandomSource random) {
         return random.nextInt(2) == 0 ? DEFAULT_OPEN_FILES : 1 + random.nextInt(MAX_FEW_FILES);
     }
@@ -265,7 +272,7 @@ public final class SwarmDraw {
             means.put(FaultKind.POWER_CUT, mean);
         }
         for (FaultKind each : Stream.of(FaultKind.values()).filter(any -> !any.isOfStore()).toList()) {
-            // Each kind is drawn for all seeds, so that a new one changes only those after it.
+            // Always consume random numbers for each kind, so that adding a kind affects only the later kinds.
             long other = SECOND * between(6, 40);
             boolean wanted = chance(each.isOfClusters() ? 50 : 35);
             if (wanted && !each.lasting() && each != FaultKind.KILL && each != FaultKind.POWER_CUT) {

@@ -1,8 +1,8 @@
 package dev.seedlog.sim.draw;
 
 /**
- * The target of a {@link Fault}. A role, such as the leader of a partition, is resolved when the fault is injected. So
- * it keeps its meaning when earlier faults are removed and another node has the role.
+ * The target of a {@link Fault}. A role, such as the leader of a partition, is resolved when the fault is injected. The
+ * target therefore keeps its meaning if removing earlier faults causes a different node to hold the role.
  */
 public sealed interface Target permits Target.Node, Target.Leader, Target.ActiveController, Target.AllControllers,
         Target.MetadataLog, Target.Client, Window {
@@ -20,7 +20,10 @@ public sealed interface Target permits Target.Node, Target.Leader, Target.Active
         }
     }
 
-    /** The leader of a partition, by the committed metadata. A coordinator leads a partition of an internal topic. */
+    /**
+     * The leader of a partition according to the committed metadata. To target a coordinator, name a partition of an
+     * internal topic.
+     */
     record Leader(String topic, int partition) implements Target {
         @Override
         public String toString() {
@@ -52,7 +55,7 @@ public sealed interface Target permits Target.Node, Target.Leader, Target.Active
         }
     }
 
-    /** The client with this id, and its machine. */
+    /** The client with this id, and its host. */
     record Client(String id) implements Target {
         @Override
         public String toString() {

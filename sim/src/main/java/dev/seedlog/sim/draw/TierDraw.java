@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Gives a plan an object store, tiered topics with small segments, consumers that read old records, and faults. */
+/**
+ * Adds tiered storage to a plan: an object store, tiered topics with small segments, consumers that read old records,
+ * and object store faults.
+ */
 public final class TierDraw {
 
     private static final String ADMIN = "tiering-admin";
@@ -36,7 +39,7 @@ public final class TierDraw {
                 .withWorkload(draw.workload(plan.workload()));
     }
 
-    /** The mix with some kinds of faults of the store. */
+    /** Returns the mix with some kinds of object store faults added. */
     static FaultMix addFaults(FaultMix mix, RandomSource random) {
         FaultMix more = mix;
         for (FaultKind kind : FaultKind.values()) {
@@ -112,7 +115,7 @@ public final class TierDraw {
         return new TopicPlan(topic.name(), topic.partitions(), configs, topic.kind(), topic.replicas());
     }
 
-    /** A consumer at the end of a log would never read from the store. */
+    /** A consumer at the end of a log would never read from the object store. */
     private ClientPlan seeking(ClientPlan client) {
         return client instanceof ConsumerPlan each && !isOneIn(4) ? new ConsumerPlan(each.client(), each.settings(),
                 each.topics(), each.partitionPermille(), each.fromEarliest(), MILLI * pick(2_000, 5_000)) : client;

@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Draws the transactional clients of a seed. Some writers share a transactional id, so they fence each other. In most
- * seeds a group transforms their records. In half of them, other clients append to lists and read them. In some, others
- * write to a topic that is compacted.
+ * Generates the transactional clients for a seed. Some producers share a transactional id, so they fence each other.
+ * Most seeds add a consume-transform-produce group that processes those producers' records. Half of the seeds add
+ * list-append clients, and some add producers that write to a compacted topic.
  */
 public final class TransactionDraw {
 
@@ -48,7 +48,7 @@ public final class TransactionDraw {
         this.prefix = prefix;
     }
 
-    /** Draws the plan. */
+    /** Generates the workload plan. */
     public WorkloadPlan draw() {
         String input = prefix + "transactions";
         String output = prefix + "transformed";

@@ -1,8 +1,9 @@
 package dev.seedlog.sim.draw;
 
 /**
- * A time in which a node has made a decision that is not yet durable or committed. As the target of a fault, it is the
- * next node that enters the window: {@code kill the next node that appends a voter set at 12 s for 3 s}.
+ * A short interval in which a node has made a decision that is not yet durable or committed. A fault that targets a
+ * window hits the next node to enter the window, for example
+ * {@code kill the next node that appends a voter set at 12 s for 3 s}.
  */
 public enum Window implements Target {
     /** A group coordinator waits for the commit of a record. */
@@ -23,9 +24,9 @@ public enum Window implements Target {
     SNAPSHOT("writes a metadata snapshot", 2),
     /** A compacted segment is written, or gets one of its names. */
     COMPACTION("swaps a compacted segment", 5),
-    /** A move between log directories has created its copy. */
+    /** A log directory move has created the destination log. */
     MOVE_PREPARING("begins a move", 1),
-    /** The copy lacks records. */
+    /** The destination log is still missing records. */
     MOVE_COPYING("copies a moving log", 1),
     /** The copy is complete, but the metadata names the former directory. */
     MOVE_ASSIGNING("assigns a moving log", 1),
@@ -44,7 +45,10 @@ public enum Window implements Target {
         this.turns = turns;
     }
 
-    /** The number of turns among which a fault chooses, such as those of a write and of its rename. */
+    /**
+     * The number of event loop iterations among which a fault chooses. For example, writing a file and renaming it may
+     * take separate iterations.
+     */
     public int turns() {
         return turns;
     }

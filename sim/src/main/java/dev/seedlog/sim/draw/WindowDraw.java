@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Draws the faults that wait for a {@link Window}. Each window has a random stream of its own. */
+/**
+ * Generates the faults that are triggered when a node enters a {@link Window}. Each window uses its own random stream.
+ */
 final class WindowDraw {
 
     private static final int COMMON_PERCENT = 20;
@@ -56,7 +58,7 @@ final class WindowDraw {
         };
     }
 
-    /** A window that few plans have is drawn in more of them. */
+    /** A window that can occur in only a few plans is targeted in a higher percentage of those plans. */
     private static int percent(Window window) {
         return switch (window) {
             case TRANSACTION_APPEND, SHARE_APPEND, VOTERS_APPEND, SNAPSHOT, COMPACTION -> RARE_PERCENT;

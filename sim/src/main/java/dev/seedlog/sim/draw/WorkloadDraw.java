@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Draws the clients of a seed. */
+/** Generates the client workload for a seed. */
 public final class WorkloadDraw {
 
     private static final long MILLI = 1_000_000;
@@ -58,7 +58,7 @@ public final class WorkloadDraw {
         this.zstd = chance(50);
     }
 
-    /** Draws the plan. */
+    /** Generates the workload plan. */
     public WorkloadPlan draw() {
         int topicCount = between(1, 3);
         for (int i = 0; i < topicCount; i++) {
@@ -182,8 +182,8 @@ public final class WorkloadDraw {
             if (ids) {
                 versions.put(Api.FETCH, (short) pick(18, 17, 13));
             } else {
-                // Earlier versions have no leader epochs. With them, a broker that no longer leads may let a consumer
-                // start again at the beginning.
+                // Earlier API versions have no leader epochs, so a former leader could make a consumer restart from the
+                // beginning.
                 versions.put(Api.OFFSET_COMMIT, (short) pick(9, 8, 7, 6));
                 versions.put(Api.OFFSET_FETCH, (short) pick(9, 8, 7, 6, 5));
                 versions.put(Api.JOIN_GROUP, (short) pick(9, 7, 5, 4, 2));

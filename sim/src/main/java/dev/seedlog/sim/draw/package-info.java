@@ -1,6 +1,6 @@
 /**
- * The plan of a run, and how a seed draws it: nodes, settings, workload and faults. Begin with {@code Plan}, {@code
- * Fault} and {@code SwarmDraw}.
+ * Defines the plan of a simulated run (nodes, settings, workload and faults) and generates plans from seeds. Start with
+ * {@code Plan}, {@code Fault} and {@code SwarmDraw}.
  */
 @NullMarked
 package dev.seedlog.sim.draw;

@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a cluster that is the same in both worlds: it follows from committed metadata and admin calls.
+ * The base class of simulated and real test clusters. Implements the operations that need only committed metadata and
+ * admin requests.
  *
  * @param <N> the type of the nodes
  */
@@ -190,7 +191,7 @@ abstract class AbstractCluster<N extends ClusterNode> implements ClusterDriver {
         return nodes().stream().filter(node -> node.isRunning() && !node.isServing()).toList();
     }
 
-    /** An admin call whose result the client's thread hands to the test's thread. */
+    /** Passes the result of an admin call from the client thread to the test thread. */
     private static final class PendingCall<T> implements AdminListener<T> {
 
         private final AdminCall<T> call;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Settings have the names and defaults of Kafka's {@code server.properties}. The builder chooses ids, listeners,
  * voters and directories, and lowers the replication factor of the internal topics if there are fewer than three
- * brokers. A test's own settings win over all of these. In a value, {@code {id}} stands for each node's id. A null
- * value removes the setting. An invalid value fails the start, but an unknown name does not.
+ * brokers. Settings made by the test override all of these choices. In a value, {@code {id}} stands for each node's id.
+ * A null value removes the setting. An invalid value makes startup fail, but an unknown setting name does not.
  *
  * @param <B> the type of this builder
  */
@@ -59,7 +59,7 @@ public abstract class ClusterBuilder<B extends ClusterBuilder<B>> {
     }
 
     /**
-     * Gives each node its roles, in place of {@link #brokers} and {@link #controllers}. The ids begin at 1.
+     * Gives each node its roles, in place of {@link #brokers} and {@link #controllers}. Node ids start at 1.
      *
      * @param processRoles for each node {@code broker}, {@code controller} or {@code broker,controller}
      */
@@ -107,7 +107,10 @@ public abstract class ClusterBuilder<B extends ClusterBuilder<B>> {
         return config("seedlog.shards", String.valueOf(count));
     }
 
-    /** Begins with the metadata version and the default features of a Kafka release, such as {@code 3.9}. */
+    /**
+     * Bootstraps the cluster with the metadata version and the default features of a Kafka release, such as
+     * {@code 3.9}.
+     */
     public B metadataVersion(String release) {
         metadataVersion = MetadataVersion.parse(release);
         return self();

@@ -19,29 +19,29 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>Kafka's own clients need a {@linkplain #real real} cluster. On a simulated cluster, a {@link
- * dev.seedlog.sim.scenario.Scenario} produces and consumes records.
+ * <p>Kafka's own clients need a {@linkplain #real real} cluster. On a simulated cluster, a
+ * {@link dev.seedlog.sim.scenario.Scenario} produces and consumes records.
  *
- * <p>A test never sleeps. Methods that wait let the cluster run, and throw a {@link ClusterFailure} after a minute.
- * They also throw it if a node exits although the test has not {@linkplain ClusterNode#allowExit allowed} that.
+ * <p>Tests do not need to sleep. Blocking methods let the cluster run, and time out with a {@link ClusterFailure} after
+ * a minute. They also fail if a node exits unless the test has {@linkplain ClusterNode#allowExit allowed} the exit.
  *
  * <p>One thread at a time may use a cluster. Different clusters are independent.
  */
 public interface ClusterDriver extends AutoCloseable {
 
     /**
-     * Begins to describe a cluster in a simulation: time, network and disks are virtual, and the test's thread runs all
-     * nodes.
+     * Returns a builder for a simulated cluster. Time, network and disks are virtual, and all nodes run on the test
+     * thread.
      *
-     * @param seed decides every delay and random choice. A test with the same seed runs in the same way each time
+     * @param seed determines every delay and random choice, so the same seed always produces the same run
      */
     static SimulatedCluster.Builder simulated(long seed) {
         return new SimulatedCluster.Builder(seed);
     }
 
     /**
-     * Begins to describe a cluster in this JVM, on real sockets and temporary files, for any Kafka client. Time is
-     * real, and no oracle watches the cluster.
+     * Returns a builder for a cluster that runs in this JVM on real sockets and temporary files, and works with any
+     * Kafka client. The cluster runs in real time, and no oracle checks it.
      */
     static RealCluster.Builder real() {
         return new RealCluster.Builder();
@@ -63,7 +63,7 @@ public interface ClusterDriver extends AutoCloseable {
     List<? extends ClusterNode> controllers();
 
     /**
-     * The node with this {@code node.id}. Ids begin at 1.
+     * The node with this {@code node.id}. Ids start at 1.
      *
      * @throws IllegalArgumentException if there is none
      */

@@ -3,8 +3,8 @@ package dev.seedlog.sim.driver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster has not done what a test expected. The message has the expected and the actual state. That of a simulated
- * cluster also has the seed, the virtual time and the latest events.
+ * Thrown when a cluster does not meet a test's expectation. The message contains the expected and actual state. For a
+ * simulated cluster, it also contains the seed, the virtual time and the most recent events.
  */
 public final class ClusterFailure extends AssertionError {
 

@@ -59,10 +59,10 @@ public interface ClusterNode {
      */
     ClusterNode stop();
 
-    /** Begins a clean shutdown without waiting. {@link #awaitExit} waits for its end. */
+    /** Starts a clean shutdown without waiting. Use {@link #awaitExit} to wait for the shutdown to finish. */
     ClusterNode beginStop();
 
-    /** Ends the process at once, as SIGKILL does. Everything that it has written to its files survives. */
+    /** Kills the process immediately, as SIGKILL does. Everything that it has written to its files survives. */
     ClusterNode kill();
 
     /** Freezes the process until {@link #resume}, as a long garbage collection does. Its connections stay open. */

@@ -42,7 +42,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a {@link SimulatedCluster} that run it and judge it: world, nodes, nemesis, oracle and timeline. */
+/**
+ * Holds the components that run and check a {@link SimulatedCluster}: the simulated world, the nodes, the nemesis
+ * (fault injector), the oracle and the event timeline.
+ */
 final class ClusterRun {
 
     final Plan plan;
@@ -106,7 +109,7 @@ final class ClusterRun {
         add(Timeline.TEST, new Note(Subject.THIS_NODE, step));
     }
 
-    /** Schedules the faults of the plan. From now on the nemesis restarts the nodes, and judges their exits. */
+    /** Schedules the plan's faults. From now on, the nemesis restarts nodes and checks for unexpected exits. */
     void beginFaults() {
         hasFaults = true;
         nemesis.begin();

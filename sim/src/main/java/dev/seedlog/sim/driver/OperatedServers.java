@@ -6,7 +6,7 @@ import dev.seedlog.sim.fault.Nemesis;
 import dev.seedlog.sim.workload.client.OperatedNodes;
 import dev.seedlog.simworld.SimWorld;
 
-/** Gives the operators of a workload the committed metadata, and has the nemesis restart nodes for them. */
+/** Lets a workload's simulated operators read the committed metadata and restart nodes through the nemesis. */
 record OperatedServers(SimWorld world, ServerCluster servers, Nemesis nemesis) implements OperatedNodes {
 
     @Override
@@ -14,7 +14,7 @@ record OperatedServers(SimWorld world, ServerCluster servers, Nemesis nemesis) i
         return servers.metadata().newest();
     }
 
-    /** The caller is in a turn of its own process, so the restart is another event. */
+    /** Schedules the restart as a separate event, because the caller is inside its own event loop iteration. */
     @Override
     public void restart(int nodeId) {
         world.in(0, () -> servers.broker(nodeId).ifPresent(nemesis::restart));

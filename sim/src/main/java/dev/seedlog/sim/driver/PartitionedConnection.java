@@ -15,9 +15,10 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection from one real node to another, which a partition can break. The first event during a partition is
- * dropped, and so are all later ones: the node sees silence, and its requests time out. When the partition heals, the
- * connection is reset, as by a firewall that has lost its state. The accepting node sees its peer close at once.
+ * A connection between two real nodes that an injected network partition can break. The first I/O event during a
+ * network partition is dropped, as are all later events, so the connecting node's requests time out. When the partition
+ * heals, the connection is reset, as if a firewall had lost its state. The accepting node sees the connection close
+ * immediately.
  */
 final class PartitionedConnection implements Connection, ConnectionHandler {
 

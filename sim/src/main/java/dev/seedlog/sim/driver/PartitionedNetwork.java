@@ -8,9 +8,9 @@ import dev.seedlog.env.ShardEnv;
 import java.util.function.Predicate;
 
 /**
- * The sockets of a real node, with partitions between it and other nodes. Each connection between two nodes is opened
- * by one of them, so it is enough to watch the outgoing ones. No proxy stands between the nodes: without a partition,
- * they see the operating system's own behaviour, such as a refused connection to a killed node.
+ * Wraps a real node's sockets to inject network partitions between nodes. Every inter-node connection is opened by one
+ * of the two nodes, so only outgoing connections need to be intercepted. There is no proxy, so outside a partition the
+ * nodes see normal operating system behaviour, such as "connection refused" from a killed node.
  */
 final class PartitionedNetwork extends ForwardingNetwork {
 

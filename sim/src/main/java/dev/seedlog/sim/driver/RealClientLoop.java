@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** An event loop on a thread of its own. A timer polls for the tasks, because the test's thread cannot wake it. */
+/**
+ * A client event loop that runs on a dedicated thread. The loop polls for tasks on a timer, because the test thread
+ * cannot wake it up.
+ */
 final class RealClientLoop implements ClientLoop {
 
     private static final long POLL_NANOS = Duration.ofMillis(1).toNanos();

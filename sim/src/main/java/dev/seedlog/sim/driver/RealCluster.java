@@ -315,7 +315,7 @@ public final class RealCluster extends AbstractCluster<RealClusterNode> {
         }
     }
 
-    /** Hands the newest metadata and the last election from the nodes' threads to the test's thread. */
+    /** Passes the latest metadata and quorum election from the node threads to the test thread. */
     private static final class Quorum implements QuorumObserver {
 
         private MetadataImage newest = MetadataImage.EMPTY;

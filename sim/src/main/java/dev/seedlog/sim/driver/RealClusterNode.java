@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a {@link RealCluster}. Its process is a set of threads in the test's JVM. A kill or a pause takes effect
- * between two turns of its event loops.
+ * between event loop iterations.
  */
 public final class RealClusterNode implements ClusterNode {
 

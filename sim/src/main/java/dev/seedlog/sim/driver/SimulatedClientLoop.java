@@ -12,7 +12,10 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A simulated machine with the host name {@code client}. It has no timer, so idle virtual time costs nothing. */
+/**
+ * A client event loop that runs on the simulated host {@code client}. The loop uses no timer, so it adds no simulation
+ * cost while idle.
+ */
 final class SimulatedClientLoop implements ClientLoop {
 
     private static final long TIMEOUT_NANOS = Nanos.ofSeconds(60);
@@ -39,7 +42,7 @@ final class SimulatedClientLoop implements ClientLoop {
         }
     }
 
-    /** Runs the waiting tasks at the end of each turn. */
+    /** Runs the waiting tasks at the end of each event loop iteration. */
     private final class Program implements ShardProgram {
         private final ShardEnv env;
         private final NodeControl control;

@@ -48,12 +48,12 @@ import org.jspecify.annotations.Nullable;
  * A cluster whose time, network and disks are simulated. The nodes run their production code on the test's thread, and
  * only while the test waits. A minute of virtual time takes a fraction of a second, and equal seeds give equal runs.
  *
- * <p>An oracle watches the cluster from its start and {@linkplain #close judges it at its end}. A test that destroys
- * data on purpose says so, with {@link #allowDataLoss}, {@link #allowDeleteRecords}, {@link #allowUnavailable} or
- * {@link SimulatedNode#retire}. Each of them lifts one check and keeps the others.
+ * <p>An oracle monitors the cluster throughout and {@linkplain #close verifies it on close}. A test that destroys data
+ * on purpose must declare that with {@link #allowDataLoss}, {@link #allowDeleteRecords}, {@link #allowUnavailable} or
+ * {@link SimulatedNode#retire}. Each of these methods disables only one check.
  *
- * <p>The nodes' hosts are {@code node-1}, {@code node-2} and so on; a single node is {@code broker}. Brokers listen at
- * port 9092, controllers at 9093. The log directory is {@code /data}.
+ * <p>The nodes' hosts are {@code node-1}, {@code node-2} and so on; a single node is {@code broker}. Brokers listen on
+ * port 9092, controllers on 9093. The log directory is {@code /data}.
  */
 public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
 
@@ -96,7 +96,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
             return options(SimOptions.drawn(new SeededRandom(seed).fork("world")));
         }
 
-        /** Makes the cluster's own clients log in, for listeners with SASL. */
+        /** Makes the cluster's own clients authenticate, as SASL listeners require. */
         public Builder loginAs(SaslCredentials user) {
             login = user;
             return this;
@@ -113,7 +113,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
             return this;
         }
 
-        /** Creates the machines with empty disks and starts nothing, for a test of formatting or of the start. */
+        /** Creates hosts with empty disks but starts no nodes, for tests of formatting or startup. */
         public SimulatedCluster build() {
             return new SimulatedCluster(this);
         }
@@ -143,7 +143,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         }
     }
 
-    /** Creates the machines of a plan, and starts nothing. The caller starts the clients of its workload. */
+    /** Creates the plan's hosts but starts no nodes. The caller starts the workload's clients. */
     public static SimulatedCluster of(Plan plan, NodeFactory factory) {
         return new SimulatedCluster(new ClusterRun(plan, plan.worldOptions(), factory), List.of(), null);
     }
@@ -298,9 +298,9 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     }
 
     /**
-     * Starts a client on a machine of its own. It runs until it ends or the cluster is closed.
+     * Starts a client on its own host. It runs until it ends or the cluster is closed.
      *
-     * @param host the name of the new machine
+     * @param host the name of the new host
      * @return the client's process, which can be killed, paused and partitioned
      */
     public SimNode startClient(String host, NodeProgram program) {
@@ -325,13 +325,13 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         return adminMachine::kill;
     }
 
-    /** Opens a connection to any listener, from the machine {@code client}. */
+    /** Opens a connection to any listener, from the host {@code client}. */
     @Override
     public WireClient connect(HostPort address) {
         return connect(address, login);
     }
 
-    /** Opens a connection, and logs in unless {@code user} is null. */
+    /** Opens a connection, and authenticates unless {@code user} is null. */
     public WireClient connect(HostPort address, @Nullable SaslCredentials user) {
         if (clientLoop == null) {
             clientLoop = new SimulatedClientLoop(this);
@@ -353,8 +353,8 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     }
 
     /**
-     * Creates a stopped node with the id and the settings of a broker, on a new machine with an empty disk. It is not
-     * one of the {@link #nodes}: it may exit, and need not recover at the end.
+     * Creates a stopped node with the id and the settings of a broker, on a new host with an empty disk. It is not one
+     * of the {@link #nodes}: it may exit, and need not recover at the end.
      */
     public SimulatedNode addTwinOf(SimulatedNode broker) {
         SimulatedNode twin = new SimulatedNode(this, servers.twinOf(broker.server()));
@@ -477,8 +477,8 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     }
 
     /**
-     * Creates the failure of a test's own expectation, with the seed and the latest events. A cluster that has failed
-     * is not judged when it is closed.
+     * Creates a failure for a test's own expectation, with the seed and the latest events. A cluster that has failed is
+     * not verified when it is closed.
      */
     @Override
     public ClusterFailure failure(String expected, String actual) {
@@ -514,7 +514,7 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
         return this;
     }
 
-    /** Declares that the partitions of a topic may stay without a leader, out of sync or damaged in the end. */
+    /** Declares that the topic's partitions may still be leaderless, out of sync or corrupt at the end. */
     public SimulatedCluster allowUnavailable(String topic) {
         oracle.allowUnavailable(topic);
         return this;
@@ -526,10 +526,10 @@ public final class SimulatedCluster extends AbstractCluster<SimulatedNode> {
     }
 
     /**
-     * Ends all faults and judges the cluster. Stopped nodes are started again, unless they are {@linkplain
-     * SimulatedNode#retire retired} or were never started. Within 150 virtual seconds every node must serve, and every
-     * partition must have a leader and all replicas in sync. Then the logs on all disks are read: no committed record
-     * may be missing or changed, and the replicas and their indexes must agree.
+     * Ends all faults and verifies the cluster. Stopped nodes are started again, unless they are
+     * {@linkplain SimulatedNode#retire retired} or were never started. Within 150 virtual seconds every node must
+     * serve, and every partition must have a leader and all replicas in sync. Then the logs on all disks are read: no
+     * committed record may be missing or changed, and the replicas and their indexes must agree.
      *
      * @throws ClusterFailure if the cluster does not recover, or has broken a guarantee at any time
      */

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a {@link SimulatedCluster}. Its machine can also lose power, and its disk can fail. */
+/**
+ * A node of a {@link SimulatedCluster}. In addition to the usual process faults, tests can inject power failures and
+ * disk faults.
+ */
 public final class SimulatedNode implements ClusterNode {
 
     private static final int NO_PROCESS = -1;
@@ -32,7 +35,9 @@ public final class SimulatedNode implements ClusterNode {
     private final SimulatedCluster cluster;
     private final ServerNode server;
     private final Map<String, @Nullable String> overrides = new TreeMap<>();
-    /** The incarnation of the process whose exit would fail the test. Tools that run on the machine have others. */
+    /**
+     * The process incarnation whose exit would fail the test. Tools that run on the host have different incarnations.
+     */
     private int watchedIncarnation = NO_PROCESS;
 
     private boolean isMember;
@@ -59,7 +64,7 @@ public final class SimulatedNode implements ClusterNode {
         return server.isController();
     }
 
-    /** The name of its machine. */
+    /** The node's host name. */
     public String host() {
         return machine().host();
     }
@@ -89,7 +94,7 @@ public final class SimulatedNode implements ClusterNode {
         return server.node();
     }
 
-    /** Its disk, to read and damage files and to inject I/O errors. */
+    /** The node's disk, which tests can use to read or corrupt files and to inject I/O errors. */
     public SimDisk disk() {
         return machine().disk();
     }
@@ -158,7 +163,7 @@ public final class SimulatedNode implements ClusterNode {
         server.override(overrides);
     }
 
-    /** The complete configuration of its next start, for a tool that {@linkplain #run runs} on its machine. */
+    /** The complete configuration of its next start, for a tool that {@linkplain #run runs} on its host. */
     public NodeConfig nodeConfig() {
         return server.configWith(overrides);
     }
@@ -182,7 +187,9 @@ public final class SimulatedNode implements ClusterNode {
         return note(what);
     }
 
-    /** Runs a tool on the machine of the stopped node, and waits for its end. {@link #exitReason} returns its error. */
+    /**
+     * Runs a tool on the stopped node's host and waits for it to exit. {@link #exitReason} returns the tool's error.
+     */
     public SimulatedNode run(NodeProgram tool) {
         checkExit();
         machine().start(1, tool);
@@ -240,8 +247,8 @@ public final class SimulatedNode implements ClusterNode {
     }
 
     /**
-     * Cuts the machine's power: the process ends, and a random part of its unflushed writes is lost. If the other
-     * replicas cannot make up for that, the oracle {@linkplain SimulatedCluster#allowDataLoss allows data loss}.
+     * Cuts the host's power: the process ends, and a random part of its unflushed writes is lost. If the other replicas
+     * cannot make up for that, the oracle {@linkplain SimulatedCluster#allowDataLoss allows data loss}.
      */
     public SimulatedNode powerCut() {
         cluster.oracle().beforePowerCut(server);
@@ -249,14 +256,18 @@ public final class SimulatedNode implements ClusterNode {
         return this;
     }
 
-    /** Cuts the power in the middle of the next turn that writes to the disk, as {@link #powerCut} does. */
+    /**
+     * Cuts the power in the middle of the next event loop iteration that writes to the disk, as {@link #powerCut} does.
+     */
     public SimulatedNode powerCutInWritingTurn() {
         cluster.oracle().beforePowerCut(server);
         machine().powerCutInWritingTurn();
         return note("loses its power at its next write");
     }
 
-    /** Cuts the machine's power and replaces its disk by an empty one. Data loss is judged as for {@link #powerCut}. */
+    /**
+     * Cuts the host's power and replaces its disk with an empty disk. Data loss is handled as for {@link #powerCut}.
+     */
     public SimulatedNode loseDisk() {
         cluster.oracle().beforeDiskLoss(server);
         machine().powerCut();
@@ -305,14 +316,17 @@ public final class SimulatedNode implements ClusterNode {
         return this;
     }
 
-    /** Kills the process at a random moment of its next turn that writes. */
+    /** Kills the process at a random point in the next event loop iteration that writes to disk. */
     public SimulatedNode killInWritingTurn() {
 
         machine().killInWritingTurn();
         return note("is to be killed when it writes");
     }
 
-    /** Pauses the process at a random moment of its next turn that writes. The results of the turn are held back. */
+    /**
+     * Pauses the process at a random point in the next event loop iteration that writes to disk. The output of that
+     * iteration is held back.
+     */
     public SimulatedNode pauseInWritingTurn() {
         machine().inWritingTurn(machine()::pause);
         return note("is to be paused when it writes");
@@ -400,7 +414,7 @@ public final class SimulatedNode implements ClusterNode {
         isMember = false;
     }
 
-    /** Repairs the machine, as an operator would. A node with disk errors needs a restart to use its directories. */
+    /** Repairs the host, as an operator would. A node with disk errors needs a restart to use its directories. */
     void endFaults() {
         SimOptions options = cluster.world().options();
         for (SimulatedNode other : others()) {

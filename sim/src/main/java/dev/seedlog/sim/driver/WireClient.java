@@ -19,8 +19,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a node, on which a test sends any request in any version, or any bytes. It never retries,
- * reconnects or looks for a leader.
+ * A low-level test client that sends any request in any API version, or raw bytes, over a single connection to a node.
+ * The client never retries, reconnects or looks for a leader.
  *
  * <pre>{@code
  * try (WireClient client = cluster.node(1).connect()) {
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>A method that waits lets the cluster run, and throws an {@link AssertionError} after a minute of the cluster's
- * time. Responses are copies and stay valid. Only the test's thread may use the client.
+ * <p>A blocking method lets the cluster run, and throws an {@link AssertionError} after a minute of the cluster's time.
+ * Responses are copies and stay valid. Only the test's thread may use the client.
  */
 public final class WireClient implements AutoCloseable {
 
@@ -42,7 +42,8 @@ public final class WireClient implements AutoCloseable {
     private int nextCorrelationId;
 
     /**
-     * Connects, logs in unless {@code login} is null, and waits until that has succeeded or the connection is closed.
+     * Connects, authenticates unless {@code login} is null, and waits until that has succeeded or the connection is
+     * closed.
      */
     WireClient(ClientLoop loop, HostPort address, @Nullable SaslCredentials login) {
         this.loop = loop;
@@ -148,7 +149,7 @@ public final class WireClient implements AutoCloseable {
         loop.awaitUntil(address + " closes the connection", this::isClosed);
     }
 
-    /** Closes the connection at once, and drops bytes that have not left the client. */
+    /** Closes the connection immediately, and drops bytes that have not left the client. */
     @Override
     public void close() {
         if (!isClosed()) {

@@ -12,8 +12,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The side of a {@link WireClient} that its {@link ClientLoop} drives: it sends queued bytes and collects frames. In
- * the real world the loop and the test are different threads, so all methods are synchronized.
+ * The I/O side of a {@link WireClient}. Runs on the {@link ClientLoop}, where it sends queued bytes and collects
+ * response frames. All methods are synchronized because, with a real cluster, the event loop and the test run on
+ * different threads.
  */
 final class WireConnection implements ConnectionHandler {
 

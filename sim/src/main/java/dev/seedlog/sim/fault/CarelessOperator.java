@@ -10,8 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a broker, sometimes together with all others, makes one of the {@link OperatorMistakes} on its disk, and starts
- * the brokers in a random order. The {@link FaultBudget} decides as for a lost disk.
+ * Simulates operator errors. Stops one broker (sometimes all brokers), applies one of the {@link OperatorMistakes} to
+ * that broker's disk, and restarts the brokers in random order. The {@link FaultBudget} treats this fault like a lost
+ * disk.
  */
 final class CarelessOperator {
 

@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Kills a node, and deletes, empties or cuts derived files before the restart: checkpoints, indexes and leader
- * epochs. The broker rebuilds them from the records, so no record may be lost.
+ * Kills a node and, before restarting it, deletes, empties or truncates derived files: checkpoints, indexes and leader
+ * epoch files. The broker rebuilds these files from the log, so this fault must not lose any records.
  *
- * <p>Only the log start offset checkpoint cannot always be rebuilt. It is kept if DeleteRecords has advanced a log
- * start offset into a segment, because the deleted records would be visible again.
+ * <p>The log start offset checkpoint is the only file that cannot always be rebuilt. It is left intact if DeleteRecords
+ * has advanced a log start offset into the middle of a segment, because the deleted records would otherwise reappear.
  */
 final class CheckpointLoss {
 

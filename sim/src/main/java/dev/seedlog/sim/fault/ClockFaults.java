@@ -6,7 +6,7 @@ import dev.seedlog.simworld.SimNode;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Clock faults of nodes and clients. */
+/** Injects clock faults into nodes and clients. */
 final class ClockFaults {
 
     private static final long SECOND = 1_000 * FaultSite.MILLI;

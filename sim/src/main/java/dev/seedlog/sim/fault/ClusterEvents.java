@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Waits for events of the cluster, such as an election, to inject a fault at that moment. */
+/** Triggers a fault when a cluster event, such as an election, occurs. */
 final class ClusterEvents implements QuorumObserver {
 
     private record Awaited(BooleanSupplier come, long deadlineNanos, Runnable action) {
@@ -89,7 +89,7 @@ final class ClusterEvents implements QuorumObserver {
                 awaited.remove(each);
             } else if (each.come().getAsBoolean()) {
                 awaited.remove(each);
-                // The event was reported in the middle of a turn.
+                // The event was reported in the middle of an event loop iteration.
                 in(0, each.action());
             }
         }

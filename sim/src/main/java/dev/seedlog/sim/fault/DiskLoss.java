@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes one or all log directories of a stopped node, which gets empty ones. A voter of the quorum loses its metadata
- * only with dynamic voters, if the others are a majority; the operator then removes it ({@link KnownVoters}). A static
- * voter could vote twice in an epoch.
+ * Simulates disk loss by stopping a node and replacing some or all of its log directories with empty directories.
+ *
+ * <p>A quorum voter loses its metadata directory only if the quorum is dynamic and the other voters form a majority.
+ * The simulated operator then removes the voter ({@link KnownVoters}). A static voter keeps its metadata directory,
+ * because it could otherwise vote twice in one epoch.
  *
  * <p>The {@link FaultBudget} decides whether a disk may be lost.
  */

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The active faults. A fault is counted at its end if it had an effect. */
+/**
+ * Tracks the faults that are currently active. When a fault ends, it is counted in the run's statistics only if it had
+ * an effect.
+ */
 public final class Episodes {
 
     private final SimWorld world;

@@ -22,17 +22,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides right before a fault whether it may happen. Within the budget, acknowledged records with acks=all survive:
+ * Limits fault injection to the faults that the cluster is required to tolerate. The budget is checked immediately
+ * before a fault is injected. Records acknowledged with acks=all must survive any run that follows these rules:
  * <ul>
- * <li>With flushed acknowledgements, any machine may lose its power.
- * <li>A broker may lose unflushed records or its disk if each of its partitions has another replica in the ISR or ELR
- * and in an online directory, min.insync.replicas is at least 2, and eligible leader replicas are enabled (KIP-966).
- * Without them, an ISR that shrinks while the broker is down may end with the one that lost its records.
- * <li>Until that broker has registered again, no other one may lose its power, fail to flush, or have a damaged log.
- * Nor may a broker lose data while another one has a damaged log.
- * <li>A replica whose log has lost records does not count as another replica, even before its broker reports that.
- * <li>The last eligible replica of a partition without a leader may not fail to flush.
- * <li>No broker of a mixed cluster may lose records. Kafka takes a kill for a loss too, and kills have no budget.
+ * <li>If brokers flush before they acknowledge, any host may lose power.
+ * <li>A broker may lose unflushed records or its disk if each of its partitions has another replica that is in the ISR
+ * or ELR and in an online directory, min.insync.replicas is at least 2, and eligible leader replicas are enabled
+ * (KIP-966). Without ELR, an ISR that shrinks while the broker is down could end up containing only the replica that
+ * lost its records.
+ * <li>Until that broker has registered again, no other broker may lose power, fail a flush, or have its log corrupted.
+ * Likewise, no broker may lose data while another broker has a corrupt log.
+ * <li>A replica that has lost records does not count as another replica, even if its broker has not yet reported the
+ * loss.
+ * <li>The last eligible replica of a leaderless partition must not fail a flush.
+ * <li>In a mixed Seedlog and Kafka cluster, no broker may lose records. Kafka also treats a killed broker as having
+ * lost data, and the budget does not limit kills.
  * </ul>
  */
 public final class FaultBudget {
@@ -71,7 +75,7 @@ public final class FaultBudget {
         return exceeded;
     }
 
-    /** Whether a machine may lose its power. */
+    /** Whether the node's host may lose power. */
     public boolean allowsPowerCut(ServerNode server) {
         return exceeded || !server.isBroker()
                 || (flushedAcks ? isNoOtherPending(server, lostRecords) : allowsLostRecords(server));
@@ -97,14 +101,15 @@ public final class FaultBudget {
                         && !isWithAnother(partition, server.id()));
     }
 
-    /** Whether a broker's log may be damaged. */
+    /** Whether a broker's log may be corrupted. */
     boolean allowsDamagedLog(ServerNode server) {
         return exceeded || isNoOtherPending(server, lostRecords);
     }
 
     /**
-     * Whether a broker could get a record again without an operator: another replica of the partition has a log without
-     * damage that reaches beyond it. Beyond the budget, an unclean election or a lost disk could prevent that.
+     * Whether the broker could recover the record without operator help, because another replica has an intact log that
+     * extends past the offset. False if the run exceeds the fault budget, where an unclean election or a lost disk
+     * could prevent the recovery.
      */
     boolean isReplicated(ServerNode server, TopicPartition name, long offset) {
         TopicImage topic = metadata.newest().topics().topic(name.topic());
@@ -120,7 +125,7 @@ public final class FaultBudget {
                 && ReplicaLog.read(server.node().disk(), directory, offset).endOffset() > offset;
     }
 
-    /** Records a damaged log. */
+    /** Records that one of the broker's logs has been corrupted. */
     void logDamaged(ServerNode server) {
         damaged.add(server.id());
     }

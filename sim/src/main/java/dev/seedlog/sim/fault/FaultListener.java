@@ -2,11 +2,11 @@ package dev.seedlog.sim.fault;
 
 import dev.seedlog.sim.draw.FaultKind;
 
-/** Observes the faults, for the history. */
+/** Receives fault events so that they can be recorded in the operation history. */
 @FunctionalInterface
 public interface FaultListener {
 
-    /** The events of a fault. */
+    /** The points in a fault's lifecycle that are reported. */
     enum Moment {
         /** A fault with a duration starts. */
         BEGINS("start-"),

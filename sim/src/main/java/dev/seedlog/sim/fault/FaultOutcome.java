@@ -2,7 +2,10 @@ package dev.seedlog.sim.fault;
 
 import org.jspecify.annotations.Nullable;
 
-/** The effect of one injected fault. It can change until the run ends, because many faults wait for a moment. */
+/**
+ * Describes whether an injected fault had an effect. The outcome can change until the run ends, because many faults
+ * wait for a trigger.
+ */
 @FunctionalInterface
 public interface FaultOutcome {
 

@@ -9,11 +9,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The objects that all faults use.
+ * The context shared by all fault injectors.
  *
- * @param world the world
+ * @param world the simulated world
  * @param nodes the nodes
- * @param clients the machines of clients; more may be added
+ * @param clients the client hosts; more may be added later
  * @param episodes the active faults
  */
 public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clients, Episodes episodes) {
@@ -21,12 +21,12 @@ public record FaultSite(SimWorld world, List<SimNode> nodes, List<SimNode> clien
     public static final long MILLI = 1_000_000;
     static final int PERMILLE = 1000;
 
-    /** A random element; draws nothing if there is only one. */
+    /** Picks a random element. Consumes no random number if the list has only one element. */
     static <T> T one(List<T> several, RandomSource random) {
         return several.size() == 1 ? several.get(0) : several.get(random.nextInt(several.size()));
     }
 
-    /** All elements, beginning with a random one. A fault takes the first that suits it. */
+    /** Rotates the list to start at a random element. A fault then uses the first suitable element. */
     static <T> List<T> rotated(List<T> several, RandomSource random) {
         List<T> all = new ArrayList<>(several);
         Collections.rotate(all, random.nextInt(Math.max(1, all.size())));

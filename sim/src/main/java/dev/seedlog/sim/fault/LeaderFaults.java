@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects faults into the leader of a partition, then into its successor. Replicas are most likely to have wrong logs
- * during changes of the leader.
+ * Injects faults into a partition's leader and then into the next leader, because replica logs are most likely to go
+ * wrong during leader changes.
  */
 final class LeaderFaults {
 
@@ -86,7 +86,7 @@ final class LeaderFaults {
         if (site.world().nowNanos() < freeAtNanos) {
             return FaultOutcome.skipped("an earlier isolated-leader is in progress");
         }
-        // Two of these faults at once could leave no available leader.
+        // Two concurrent faults of this kind could leave no available leader.
         freeAtNanos = site.world().nowNanos() + 2 * PATIENCE_NANOS;
         int leader = requireNonNull(partition(target)).leader();
         if (random.nextInt(2) == 0) {

@@ -20,27 +20,29 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Damages a partition's log: a bit flips, a sector becomes unreadable, or a part of a batch is written over the records
- * of another one on the same disk. The operator has a copy of the bytes and restores them after a while, so no record
- * may be lost.
+ * Corrupts a partition's log by flipping a bit, making a sector unreadable, or writing part of one batch over the
+ * records of another batch on the same disk. The simulated operator restores the original bytes after a while, so this
+ * fault must not lose any records.
  *
- * <p>A flipped bit in a closed segment is <i>lasting</i> if another replica has the batch: the broker must repair it,
- * also after the end of all faults. The operator only restores it when no whole replica is left, or when the batch is
- * below the log start.
+ * <p>A flipped bit or unreadable sector in a closed segment is <i>lasting</i> if another replica has the batch. The
+ * broker must repair lasting corruption itself, even after fault injection has ended. The operator restores the bytes
+ * only if no intact replica is left or the batch is below the log start offset.
  *
- * <p>Recovery could mistake damage for a torn end. So the bytes are restored before a start if the damage is not
- * below the recovery point and, unless it is lasting, before a power failure. Until then, damaged records may be
- * unreadable. But clients must never see a wrong record, and the node must not stop.
+ * <p>Log recovery could mistake corruption for a torn write. The bytes are therefore restored before a restart if the
+ * corruption is at or above the recovery point, and before a power failure unless the corruption is lasting. Until
+ * then, the corrupt records may be unreadable, but clients must never see an incorrect record and the node must not
+ * crash.
  *
- * <p>The other files of a log are rebuilt from the segments, so they may get a {@link FileFault} at any time.
+ * <p>A log's other files can be rebuilt from the segments, so a {@link FileFault} may be injected into them at any
+ * time.
  *
- * <p>A batch's base offset and leader epoch are never damaged, because consumers would believe them, as Kafka's do. The
- * sweep damages these fields. So a misdirected write leaves a gap only at the start of a batch, where the missing
- * length shows it, and overwrites only records.
+ * <p>This class never corrupts a batch's base offset or leader epoch, because consumers, including Kafka's, trust those
+ * fields. The systematic file fault sweep covers them instead. For the same reason, a misdirected write overwrites only
+ * record data, and leaves a gap only at the start of a batch, where the missing length field reveals the gap.
  */
 public final class LogDamage {
 
-    /** The maximum time that damaged bytes are in flight after the repair. */
+    /** How long corrupt bytes may still be in flight after the repair. */
     private static final long ON_THE_WAY_NANOS = 30_000 * FaultSite.MILLI;
     private static final String SEGMENT_SUFFIX = ".log";
     private static final long LOOK_NANOS = 500 * FaultSite.MILLI;
@@ -66,7 +68,7 @@ public final class LogDamage {
     private record Batch(long baseOffset, int position, int sizeBytes) {
     }
 
-    /** A segment, with at least one batch that may be damaged. */
+    /** A segment with at least one batch that may be corrupted. */
     private record Segment(TopicPartition partition, String directory, String path, List<Batch> batches) {
 
         private Place place(Batch batch) {
@@ -74,15 +76,18 @@ public final class LogDamage {
         }
     }
 
-    /** A damaged batch. */
+    /** The location of a corrupt batch. */
     private record Place(TopicPartition partition, String directory, long baseOffset) {
     }
 
-    /** The damaged batches, and the action that restores them. */
+    /** The corrupt batches, and the action that restores them. */
     private record DamagedBatches(List<Place> places, Runnable repair) {
     }
 
-    /** The current damage, with the incarnation of the node that had loaded its logs before it, or 0. */
+    /**
+     * The currently injected corruption. Includes the node's process incarnation if that process had already loaded its
+     * logs at injection time, or 0 otherwise.
+     */
     private record Damage(DamagedBatches batches, int loadedIncarnation, boolean lasting, Episodes.Episode episode) {
     }
 
@@ -157,7 +162,7 @@ public final class LogDamage {
         return !segment.path.endsWith(names.get(names.size() - 1));
     }
 
-    /** Ends lasting damage when the broker has repaired it, or when it never will. */
+    /** Ends a lasting corruption fault once the broker has repaired the log or can no longer do so. */
     private void watch(Damage watched) {
         site.world().in(LOOK_NANOS, () -> {
             if (damage != watched) {
@@ -177,8 +182,8 @@ public final class LogDamage {
     }
 
     /**
-     * Whether the damaged length of a batch ends where another batch does. Then brokers find no damage, and readers
-     * skip the batches in between, as in Kafka.
+     * Whether the corrupted length field would make the batch end exactly where another batch ends. Brokers would not
+     * detect that corruption, and readers would skip the batches in between, as in Kafka.
      */
     private boolean hidesBatches(Segment segment, Batch batch, int place, int mask) {
         int shift = Byte.SIZE * (LENGTH_AT + Integer.BYTES - 1 - place);
@@ -243,7 +248,7 @@ public final class LogDamage {
         }
     }
 
-    /** Draws a segment that may be damaged; null if there is none. */
+    /** Picks a random segment that may be corrupted, or returns null if there is none. */
     private @Nullable Segment drawSegment(RandomSource random) {
         if (!server.node().running() || !budget.allowsDamagedLog(server)) {
             return null;
@@ -307,7 +312,9 @@ public final class LogDamage {
         return server.node().bootstrap() == null ? 0 : server.node().incarnation();
     }
 
-    /** Draws a position in a batch: in its length, in its header from the magic on, or in its records if it has any. */
+    /**
+     * Picks a random position in the batch's length field, its header from the magic byte on, or its records, if any.
+     */
     private static int place(RandomSource random, int sizeBytes) {
         int kind = random.nextInt(6);
         if (kind > 2 && sizeBytes > RecordBatch.HEADER_SIZE_BYTES) {
@@ -317,14 +324,14 @@ public final class LogDamage {
                 : MAGIC_AT + random.nextInt(RecordBatch.HEADER_SIZE_BYTES - MAGIC_AT);
     }
 
-    /** Restores the bytes before a power failure, unless the damage is lasting. */
+    /** Restores the bytes before a power failure, unless the corruption is lasting. */
     public void restore() {
         if (damage != null && !damage.lasting) {
             end(true);
         }
     }
 
-    /** Restores the bytes before a start that would recover the damaged batches. */
+    /** Restores the bytes before startup if log recovery would read the corrupt batches. */
     public void beforeStart() {
         if (damage != null && damage.batches.places.stream().anyMatch(this::isRecovered)) {
             end(true);
@@ -341,8 +348,8 @@ public final class LogDamage {
     }
 
     /**
-     * Ends the damage. After the bytes are restored, a node that may have noticed the damage is restarted: it may have
-     * rebuilt the producer state without them.
+     * Ends the corruption fault. After the bytes are restored, a node that may have noticed the corruption is
+     * restarted, because it may have rebuilt its producer state without the corrupt batches.
      */
     private void end(boolean restores) {
         Damage over = requireNonNull(damage);

@@ -7,7 +7,7 @@ import dev.seedlog.sim.report.Totals;
 import dev.seedlog.sim.report.Totals.Count;
 import java.util.List;
 
-/** Cuts the power of machines and removes their disks, within the {@link FaultBudget}. */
+/** Injects power failures and disk loss into hosts, as far as the {@link FaultBudget} allows. */
 public final class MachineFaults {
 
     private final ServerCluster cluster;
@@ -32,7 +32,7 @@ public final class MachineFaults {
         return budget;
     }
 
-    /** Cuts the power of a machine, or kills the process if the budget forbids it. */
+    /** Cuts a host's power, or only kills the process if the fault budget forbids a power failure. */
     FaultOutcome cutPower(ServerNode server, FaultKind kind) {
         if (budget.allowsPowerCut(server)) {
             beforeLoss.run();
@@ -73,7 +73,7 @@ public final class MachineFaults {
         episodes.happened(kind);
     }
 
-    /** Counts a death within a turn. */
+    /** Counts a crash in the middle of an event loop iteration. */
     void diedInTurn() {
         totals.add(Count.CUT_TURNS, 1);
     }

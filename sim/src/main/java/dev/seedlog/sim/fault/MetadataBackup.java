@@ -9,7 +9,7 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.Map;
 
-/** A node's metadata log and its {@code meta.properties}, as they were at some time. */
+/** A point-in-time backup of a node's metadata log and {@code meta.properties}. */
 public final class MetadataBackup {
 
     private final Map<String, byte[]> files;
@@ -25,7 +25,7 @@ public final class MetadataBackup {
         return endOffset;
     }
 
-    /** Writes the files into a directory of a machine whose process is stopped. */
+    /** Writes the files into a directory on a host whose process is stopped. */
     public void copyTo(SimWorld world, SimNode machine, String target) {
         machine.start(1, (env, control) -> new ToolShard(() -> {
             env.disk().createDirectories(target + "/" + MetadataFiles.PARTITION);

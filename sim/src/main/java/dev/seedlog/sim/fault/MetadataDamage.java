@@ -8,11 +8,12 @@ import dev.seedlog.sim.draw.Plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flips bits in the metadata log and its snapshots. The files are not restored: the node must find the damage and fetch
- * the log again.
+ * Flips bits in the metadata log and its snapshots. The files are not restored, so the node must detect the corruption
+ * and fetch the log again.
  *
- * <p>The budget leaves a majority that can elect a leader. A broker without the controller role may be hit at any
- * time. A controller is only hit among three or more static voters, and only if no other one has damage.
+ * <p>A majority of the voters always remains intact so that the quorum can elect a leader. A broker-only node may be
+ * targeted at any time. A controller is targeted only if there are at least three static voters and no voter currently
+ * has a corrupt log.
  */
 final class MetadataDamage {
 
@@ -43,7 +44,7 @@ final class MetadataDamage {
         MetadataFiles files = new MetadataFiles(server.node().disk(), server.directories().get(0));
         String name = random.nextInt(SNAPSHOT_ONE_IN) == 0 ? files.damageSnapshot(random) : null;
         if (name == null && keepsCheckpoints) {
-            // After a power failure, only the checkpoint shows that a damaged batch is no torn write.
+            // After a power failure, only the checkpoint distinguishes a corrupt batch from a torn write.
             name = files.damageSegment(random, files.checkpointedHighWatermark());
         }
         if (name != null && server.isController()) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a node's metadata log: damages them for good, and shows how far their repair is. */
+/** Permanently corrupts a node's metadata log files, and reports the node's progress in repairing them. */
 public final class MetadataFiles {
 
     static final TopicPartition PARTITION = new TopicPartition(MetadataPartition.TOPIC,
@@ -31,7 +31,7 @@ public final class MetadataFiles {
     private final SimDisk disk;
     private final String directory;
 
-    /** The files in the log directory of a machine. */
+    /** Accesses the metadata log files in a host's log directory. */
     public MetadataFiles(SimDisk disk, String logDirectory) {
         this.disk = disk;
         this.directory = logDirectory + "/" + PARTITION;
@@ -40,7 +40,7 @@ public final class MetadataFiles {
     /**
      * Flips a bit in a batch of a segment.
      *
-     * @param belowOffset the batch begins below this offset
+     * @param belowOffset the batch starts below this offset
      * @return the name of the segment; null if there is no such batch
      */
     public @Nullable String damageSegment(RandomSource random, long belowOffset) {
@@ -81,7 +81,7 @@ public final class MetadataFiles {
         return CheckpointLoss.checkpoint(disk, directory, LogFileNames.HIGH_WATERMARKS, PARTITION);
     }
 
-    /** Whether the node has begun a repair and not completed it. */
+    /** Whether the node has started a repair and not completed it. */
     public boolean isUnderRepair() {
         return has(REPAIR_MARKER);
     }
@@ -91,7 +91,7 @@ public final class MetadataFiles {
         return names(name).contains(name);
     }
 
-    /** The number of files that the node has set aside as damaged. */
+    /** The number of corrupt files that the node has quarantined. */
     public long setAside() {
         return names(LogFileNames.STRAY).stream().filter(name -> name.contains(".damaged-")).count();
     }
@@ -110,7 +110,7 @@ public final class MetadataFiles {
                 : disk.names(directory, false).stream().filter(name -> name.endsWith(suffix)).sorted().toList();
     }
 
-    /** Copies the log and {@code meta.properties} into a directory of a machine whose process is stopped. */
+    /** Copies the log and {@code meta.properties} into a directory on a host whose process is stopped. */
     public void copyTo(SimWorld world, SimNode machine, String target) {
         backUp().copyTo(world, machine, target);
     }

@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects the faults of a {@link Plan}, and ends them. All random details of a fault come from its own variant, so they
- * depend neither on other faults nor on the noise of the run.
+ * Injects the faults of a {@link Plan} into a simulated cluster and later heals them. Each fault has its own seed (its
+ * variant) for all random details, so those details do not depend on other faults or on the plan's noise seed.
  */
 public final class Nemesis {
     /** A fault waits this long for a role that no node has, such as the leader during an election. */
@@ -62,10 +62,10 @@ public final class Nemesis {
     private boolean isHealed;
 
     /**
-     * Forces the rare paths of the plan at once, so that they also apply while the nodes are formatted.
+     * Forces the rare paths of the plan immediately, so that they also apply while the nodes are formatted.
      *
      * @param world a world with the {@linkplain Plan#worldOptions options of the plan}
-     * @param clients the machines of all clients; more may be started
+     * @param clients the hosts of all clients; more may be started
      */
     public Nemesis(
             SimWorld world, ServerCluster cluster, ClientMachines clients, Plan plan, FaultBudget budget,
@@ -104,7 +104,7 @@ public final class Nemesis {
         }
     }
 
-    /** Schedules the faults. One whose time has passed is injected at once. */
+    /** Schedules the faults. A fault whose time has already passed is injected immediately. */
     public void begin() {
         site.world().observeIo(detector);
         IntStream.range(0, faults.size()).forEach(this::schedule);
@@ -253,7 +253,7 @@ public final class Nemesis {
         countLasting();
     }
 
-    /** Judges the end of a node's process: only a fault excuses an exit with an error. */
+    /** Checks why a node's process exited. An error exit is a violation unless an injected fault explains it. */
     public void onEnded(ServerNode server) {
         node(server.node()).operator().judgeExit();
     }

@@ -6,7 +6,7 @@ import dev.seedlog.simworld.SimNetwork;
 import dev.seedlog.simworld.SimNode;
 import java.util.List;
 
-/** Network faults between a node and its clients or other nodes. */
+/** Injects network faults between a node and its clients or other nodes. */
 final class NetworkFaults {
 
     private static final int SEEN_WITHIN_MS = 10_000;

@@ -4,10 +4,10 @@ import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.sim.workload.history.Recorder;
 
 /**
- * The faults of a node, and its operator.
+ * The fault injectors and the simulated operator for one node.
  *
- * @param operator restarts it
- * @param processes kills and pauses it
+ * @param operator restarts the node
+ * @param processes kills and pauses the node
  * @param disk disk errors
  * @param damage corrupt logs
  * @param loss lost disks

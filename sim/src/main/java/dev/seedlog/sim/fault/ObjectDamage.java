@@ -26,9 +26,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Damages a manifest, which its leader must rebuild, or an object whose records the leader still has and can upload
- * again. The leader may fail first, so an object that is still listed in the end is restored. A partition has one
- * damage at a time, because a rebuild skips a damaged segment.
+ * Corrupts or deletes tiered storage objects. The target is either a partition's manifest, which the leader must
+ * rebuild, or an object that the leader can upload again from its local log.
+ *
+ * <p>The leader may fail before the upload, so the object is restored if the manifest still lists it when the fault
+ * ends. Each partition has at most one corrupt object at a time, because a manifest rebuild skips corrupt segments.
  */
 final class ObjectDamage {
 
@@ -51,7 +53,7 @@ final class ObjectDamage {
         this.store = site.world().objectStore();
     }
 
-    /** Damages an object of a partition that this broker leads. */
+    /** Corrupts or deletes an object of a partition that this broker leads. */
     FaultOutcome damage(ServerNode leader, long nanos, RandomSource random) {
         List<Victim> victims = ledBy(leader);
         if (victims.isEmpty()) {
@@ -128,7 +130,7 @@ final class ObjectDamage {
                 .filter(url -> !url.endsWith(BucketLayout.VERIFIED_SUFFIX)).toList();
     }
 
-    /** The stored manifest; null if it is missing or damaged. */
+    /** The stored manifest; null if it is missing or corrupt. */
     private @Nullable PartitionManifest manifestAt(String prefix) {
         byte[] content = store.read(prefix + BucketLayout.MANIFEST);
         try {

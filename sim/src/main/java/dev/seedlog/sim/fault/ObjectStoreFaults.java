@@ -13,7 +13,7 @@ import dev.seedlog.simworld.StoreFault;
 import dev.seedlog.simworld.StoreFaults;
 import java.util.List;
 
-/** Faults of the requests to the object store. Half of them hit one broker, the others all brokers. */
+/** Injects faults into object store requests. Half of the faults affect one broker, and the rest affect all brokers. */
 final class ObjectStoreFaults {
 
     private static final List<StoreFault> FAILURES = List.of(StoreFault.OUTAGE, StoreFault.OUTAGE,

@@ -11,8 +11,8 @@ import dev.seedlog.simworld.SimDisk;
 import dev.seedlog.simworld.SimNode;
 
 /**
- * Restarts a stopped node, replaces disks after failed flushes, and detects whether the node has stopped without a
- * reason.
+ * Simulates the operator of one node. Restarts the node, replaces its disk after a failed flush, and reports crashes
+ * that no injected fault explains.
  */
 public final class Operator {
 

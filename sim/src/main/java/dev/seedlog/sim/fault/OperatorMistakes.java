@@ -21,13 +21,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mistakes on the disk of a stopped broker: a partition's directory is emptied, removed or restored from a backup,
- * a segment is deleted, emptied or cut, or a log directory is restored from a backup.
+ * Generates operator errors on a stopped broker's disk: emptying, removing or restoring a partition directory;
+ * deleting, emptying or truncating a segment; or restoring an entire log directory from a backup.
  *
- * <p>A mistake needs a trace. After a kill, the last seconds have left none, so segments are deleted and partitions are
- * restored only after a clean shutdown. A restored log directory is older than the broker's registration or than its
- * stored epoch, and has no votes. Beyond the fault budget, only whole logs are lost, because the checkers accept no gap
- * in a log.
+ * <p>Only errors that the cluster can detect are injected. A killed broker leaves no evidence of its last few seconds,
+ * so segments are deleted and partitions are restored only after a clean shutdown. A log directory is restored only if
+ * the backup predates the broker's registration or the directory's stored epoch, and contains no quorum votes. Runs
+ * that exceed the fault budget lose only entire logs, because the checkers do not accept gaps in a log.
  */
 final class OperatorMistakes {
 
@@ -42,7 +42,9 @@ final class OperatorMistakes {
     private record LogBackup(Runnable restore, long endOffset) {
     }
 
-    /** The backup of a log directory, with the number of the broker's processes until then. */
+    /**
+     * A backup of a log directory, with the number of processes that the broker had started by the time of the backup.
+     */
     private record DiskBackup(Runnable restore, int processes, @Nullable Uuid directoryId, long epoch) {
     }
 

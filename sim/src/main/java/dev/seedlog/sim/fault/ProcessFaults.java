@@ -93,7 +93,7 @@ final class ProcessFaults {
         });
     }
 
-    /** Kills the node now, during its next turn that writes, or after a rare path. */
+    /** Kills the node now, during its next event loop iteration that writes to disk, or after a rare path. */
     private FaultOutcome happen(long downNanos, Timing timing, Supplier<FaultOutcome> death) {
         var outcome = new FaultOutcome.Pending(FaultOutcome.skipped("the faults ended before its moment"));
         if (!node.running() || timing == Timing.AT_ONCE) {

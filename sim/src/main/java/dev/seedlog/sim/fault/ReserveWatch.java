@@ -10,13 +10,13 @@ import dev.seedlog.sim.workload.history.Scope;
 import java.util.regex.Pattern;
 
 /**
- * Checks that a node keeps the records of users out of the second half of its reserve. The node may take a quarter of
- * the reserve before it notices that another program has filled the disk.
+ * Checks that a node does not write user records into the second half of its reserved disk space. Up to a quarter of
+ * the reserve is tolerated, because the node needs time to notice that another program has filled the disk.
  */
 final class ReserveWatch {
 
     private static final int UNNOTICED_PART = 4;
-    /** The segments of replicas, without internal topics and the copies of moves. */
+    /** Matches segment files, except in internal topics and in the destination logs of log directory moves. */
     private static final Pattern USER_SEGMENT = Pattern.compile(".*/(?!__)[^/]+-\\d+/\\d+\\.log");
 
     private final ServerNode server;

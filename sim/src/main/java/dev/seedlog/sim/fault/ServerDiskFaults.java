@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disk faults of a node. Slowness ends by itself. An error takes a log directory offline, and stops the node if it has
- * no other. The operator repairs the disk and restarts the node, sometimes before the repair. There is one error at a
- * time.
+ * Injects disk faults into a node. A slow disk recovers by itself. An I/O error takes a log directory offline, and
+ * stops the node if no other directory is left. The simulated operator then repairs the disk and restarts the node,
+ * sometimes in the opposite order. Only one I/O error fault is active at a time.
  */
 final class ServerDiskFaults {
 

@@ -9,7 +9,7 @@ import dev.seedlog.sim.draw.Target;
 import dev.seedlog.simworld.SimNode;
 import java.util.Optional;
 
-/** Finds the node or the client that a {@link Target} names at this moment of a run. */
+/** Resolves a {@link Target} to the node or client that it currently refers to. */
 final class TargetResolver {
     private final ServerCluster cluster;
     private final ClientMachines clients;
@@ -21,7 +21,7 @@ final class TargetResolver {
         this.events = events;
     }
 
-    /** The machine of a node or a client. For all controllers, it is that of the active one. */
+    /** The host of the target node or client. The "all controllers" target resolves to the active controller's host. */
     Optional<SimNode> machine(Target target) {
         if (target instanceof Target.Client client) {
             return clients.all().stream().filter(machine -> machine.name().equals(client.id())).findFirst();

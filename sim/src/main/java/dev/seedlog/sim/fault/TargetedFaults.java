@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Injects faults into nodes with a certain role, for compound faults. Each stays within the fault budget: a power
- * failure or lost disk that it forbids is replaced by a kill.
+ * Provides the individual steps of compound faults, which target nodes by role. Every step respects the fault budget:
+ * if the budget forbids a power failure or disk loss, the process is killed instead.
  */
 final class TargetedFaults {
 

@@ -17,14 +17,17 @@ import dev.seedlog.simworld.IoObserver;
 import dev.seedlog.simworld.WorldObserver;
 import java.util.Map;
 
-/** Detects from the writes and the events of nodes when one of them enters a {@link Window}. */
+/** Monitors disk writes and node events to detect when a node enters a {@link Window}. */
 final class WindowDetector implements IoObserver, WorldObserver {
 
     private static final Map<String, Window> APPENDS = Map.of(InternalTopics.CONSUMER_OFFSETS, Window.GROUP_APPEND,
             InternalTopics.TRANSACTION_STATE, Window.TRANSACTION_APPEND, InternalTopics.SHARE_GROUP_STATE,
             Window.SHARE_APPEND, MetadataPartition.TOPIC, Window.METADATA_APPEND);
 
-    /** Receives the windows in the middle of a turn, before any of its output has left the node. */
+    /**
+     * Notified when a node enters a window. The call is made during the node's event loop iteration, before any output
+     * of that iteration has left the node.
+     */
     interface Listener {
         /** Whether any window is of interest now. */
         boolean isWaiting();
@@ -54,7 +57,7 @@ final class WindowDetector implements IoObserver, WorldObserver {
 
     private void onAppend(String node, String directory) {
         String name = directory.substring(directory.lastIndexOf('/') + 1);
-        // After a move, an open segment still has the path of the copy.
+        // After a log directory move, an open segment still has the path of the future log.
         TopicPartition partition = name.endsWith(LogFileNames.FUTURE_DIRECTORY) ? LogFileNames.copiedPartitionOf(name)
                 : LogFileNames.partitionOf(name);
         Window window = partition == null ? null : APPENDS.get(partition.topic());

@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Injects the faults that wait for a {@link Window}. A crash in the middle of the turn would hide a response that is
- * sent too early. So most faults first hold the window open: the node runs on, but cannot flush or replicate.
+ * Injects faults when a node enters a {@link Window}, in which a decision is not yet durable or committed. Crashing the
+ * node immediately would hide bugs in which a response is sent too early. Most faults therefore hold the window open
+ * first: the node keeps running, but cannot flush or replicate.
  */
 final class WindowFaults implements WindowDetector.Listener {
 
@@ -33,7 +34,7 @@ final class WindowFaults implements WindowDetector.Listener {
     /** The nodes that a fault is about to hit. Other faults keep waiting. */
     private final Set<String> claimed = new TreeSet<>();
 
-    /** A fault whose time has come. */
+    /** A fault that has reached its scheduled time and is waiting for a node to enter the window. */
     private static final class Waiting {
         private final Scheduled fault;
         private final Window window;
@@ -78,7 +79,7 @@ final class WindowFaults implements WindowDetector.Listener {
             return;
         }
         if (first.turnsToSkip-- > 0) {
-            // All writes of a turn count as one.
+            // All writes in one event loop iteration count as a single write.
             events.in(0, () -> claimed.remove(node));
             return;
         }
@@ -94,7 +95,7 @@ final class WindowFaults implements WindowDetector.Listener {
             hit(due, server);
             return;
         }
-        // The hold outlasts the fault, so that nothing slips through between the two.
+        // Hold the window open until just after the injection, so that nothing is flushed or replicated in between.
         long holdNanos = HOLD_NANOS + 1;
         steps.faultsOf(server.id()).disk().stick(holdNanos);
         if (due.window.endsWithCommit() && cluster.nodes().size() > 1) {

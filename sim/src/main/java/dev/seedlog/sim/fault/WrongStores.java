@@ -17,15 +17,16 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Restarts one broker or all with an empty store or an earlier copy, at the same URL. The right store returns while
- * they run. A copy always lacks the last stamp, because no broker could notice a later one.
+ * Simulates connecting to the wrong object store. Restarts one or all brokers with the configured URL pointing to an
+ * empty object store or an outdated copy, then switches back to the correct object store while the brokers are running.
+ * The copy always predates the latest fencing token, because brokers could not detect a more recent copy.
  */
 final class WrongStores implements StoreObserver {
     private final FaultSite site;
     private final ServerCluster cluster;
     private final SimObjectStore store;
     private final Consumer<SimNode> restart;
-    /** The store just before each stamp was put, by the stamp's epoch. */
+    /** Copies of the object store from just before each fencing token was written, keyed by the token's epoch. */
     private final NavigableMap<Long, SimObjectStore> copies = new TreeMap<>();
 
     WrongStores(FaultSite site, ServerCluster cluster, Consumer<SimNode> restart) {
@@ -66,6 +67,6 @@ final class WrongStores implements StoreObserver {
 
     @Override
     public void onDeleted(String node, String url) {
-        // Only a stamp begins a new age of the store.
+        // A new copy is needed only when a fencing token is written.
     }
 }

@@ -1,4 +1,7 @@
-/** Injects the faults of a plan within the fault budget, and ends them. Begin with {@code Nemesis}. */
+/**
+ * Fault injection for simulated clusters. Injects and heals the faults of a plan, within the limits of the fault
+ * budget. Start with {@code Nemesis}.
+ */
 @NullMarked
 package dev.seedlog.sim.fault;
 

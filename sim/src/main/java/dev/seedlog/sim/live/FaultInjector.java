@@ -4,7 +4,7 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.sim.workload.history.Recorder;
 import org.jspecify.annotations.Nullable;
 
-/** Injects faults into a cluster during a workload. All methods are called on the clients' shard. */
+/** Injects faults into a cluster during a workload. All methods are called on the clients' event loop thread. */
 public interface FaultInjector {
 
     /** Injects nothing. */

@@ -34,8 +34,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the simulator's clients on a real cluster. All clients share one shard, so that one thread records the history.
- * After the workload, everything must be readable in bounded time, as in the simulator.
+ * Runs the simulator's clients on a real cluster. All clients share one event loop (shard), so that a single thread
+ * records the operation history. After the workload, all data must be readable in bounded time, as in the simulator.
  */
 public final class LiveRun implements NodeProgram {
 
@@ -145,7 +145,7 @@ public final class LiveRun implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. */
+    /** The event loop program that runs all clients. */
     private final class Shard implements ShardProgram {
 
         private final ShardEnv env;
@@ -304,7 +304,7 @@ public final class LiveRun implements NodeProgram {
         }
     }
 
-    /** The recorder, once the run has begun. */
+    /** The recorder, once the run has started. */
     private Recorder requireRecorder() {
         return requireNonNull(recorder);
     }

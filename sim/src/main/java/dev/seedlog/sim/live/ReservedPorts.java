@@ -13,10 +13,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntFunction;
 
 /**
- * The loopback ports of one cluster. A node keeps its ports while it is down, so that it restarts at the same address.
+ * Reserves loopback ports for one cluster. A node keeps its ports while it is down, so that it restarts at the same
+ * address.
  *
- * <p>The ports are below the range that operating systems use for outgoing connections. A bound UDP socket of the same
- * number marks each TCP port as taken. Clusters in this and in other JVMs see the mark, and it ends with its process.
+ * <p>The ports are below the operating system's ephemeral port range. Each TCP port is reserved by binding a UDP socket
+ * to the same port number. The reservation is visible to clusters in this and other JVMs, and is released when the
+ * process exits.
  */
 public final class ReservedPorts implements AutoCloseable {
 

@@ -1,4 +1,4 @@
-/** Runs the simulator's clients on real clusters, with the same checks. */
+/** Runs the simulator's clients and history checks against real clusters. */
 @NullMarked
 package dev.seedlog.sim.live;
 

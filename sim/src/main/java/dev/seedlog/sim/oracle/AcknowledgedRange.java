@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Offsets of one partition that a request of a share consumer acknowledges in the same way. */
+/**
+ * A range of offsets in one partition that a share consumer's request acknowledges with the same acknowledgement type.
+ */
 public record AcknowledgedRange(Uuid topicId, int partition, ClientShareRequest.Range range) {
 
     /** The ranges of a ShareFetch or ShareAcknowledge request; none for another message. */

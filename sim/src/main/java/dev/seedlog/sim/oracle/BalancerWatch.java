@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the balancer by each committed record of the metadata log. It is for seeds, in which no client unregisters a
- * broker, and no decision is large enough to be split into several batches.
+ * Checks each committed metadata record for unsafe balancer actions. Intended for seeded runs, in which no client
+ * unregisters a broker and no controller operation is large enough to be split across batches.
  */
 final class BalancerWatch implements MetadataReplay.Observer {
 

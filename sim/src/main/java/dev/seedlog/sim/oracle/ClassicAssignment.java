@@ -8,7 +8,7 @@ import dev.seedlog.wire.message.ConsumerProtocolAssignment;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the assignment of a classic group's member, which is opaque to its coordinator. */
+/** Decodes a classic group member's assignment, which the coordinator treats as opaque bytes. */
 public final class ClassicAssignment {
     private ClassicAssignment() {
     }

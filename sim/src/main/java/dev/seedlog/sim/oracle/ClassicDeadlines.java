@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A coordinator removes a classic member that is silent, or does not join or sync in time (KIP-62). A classic group
- * writes no record for that, so later heartbeats show whether it has happened. A static member may miss a rebalance
- * (KIP-345), so only its session is judged.
+ * Checks that the coordinator removes a classic group member that stops sending heartbeats, or does not join or sync in
+ * time (KIP-62). The coordinator writes no record for the removal, so the removal is inferred from later heartbeat
+ * responses. A static member may miss a rebalance (KIP-345), so only its session timeout is checked.
  */
 final class ClassicDeadlines implements TimerWatch {
 
@@ -115,7 +115,7 @@ final class ClassicDeadlines implements TimerWatch {
         }
         deadlines.discharge(join);
         if (error == ErrorCode.NONE) {
-            // The removal of any member would have begun a rebalance.
+            // The removal of any member would have triggered a rebalance.
             deadlines.onUnmet(exchange, new Obligation(Duty.SYNC, group, heartbeat.memberId())::equals);
             if (Objects.equals(committedGenerations.get(group), heartbeat.generationId())) {
                 deadlines.onUnmet(exchange, each -> isSessionIn(group, each));

@@ -5,7 +5,10 @@ import dev.seedlog.sim.cluster.ServerCluster;
 import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.simworld.SimWorld;
 
-/** The largest difference between the wall clocks of nodes so far. By so much a node may overestimate an age. */
+/**
+ * Tracks the largest difference seen between the nodes' wall clocks. This bounds how much a node may overestimate the
+ * age of a timestamp.
+ */
 final class ClockSkew {
 
     private final SimWorld world;

@@ -26,8 +26,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a simulated cluster: its watches follow logs and metadata from the start, and its checks run after the end of
- * all faults. All of them record their violations in the history of the clients.
+ * Verifies a simulated cluster by inspecting its internal state. The {@code *Watch} classes monitor logs and metadata
+ * throughout the run, and the final checks run after all faults have ended. All violations are recorded in the clients'
+ * operation history.
  */
 public final class ClusterOracle {
 
@@ -87,7 +88,7 @@ public final class ClusterOracle {
         world.probes().observeMemory(new MemoryWatch(recorder));
     }
 
-    /** Judges an event of a node, in the middle of its turn. */
+    /** Checks a node's event. Called during the node's event loop iteration. */
     public void onEvent(String node, Event event) {
         mayHaveGaps |= event instanceof RepairEvent.GaveUpRange;
         cluster.named(node).ifPresent(server -> deadlines.onEvent(server, event));
@@ -181,7 +182,7 @@ public final class ClusterOracle {
         replicas.allowDeleteRecords(topic);
     }
 
-    /** Allows the manifests of a topic to be rebuilt, and its objects to be damaged or left over in the end. */
+    /** Allows the manifests of a topic to be rebuilt, and its objects to be corrupt or left over at the end. */
     public void allowDamagedObjects(String topic) {
         tiers().allowDamagedObjects(topic);
     }

@@ -9,8 +9,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committed records of a partition. A record is added as soon as a broker reports it as committed or a client reads
- * it. From then on, every elected leader and ISR member must have it. Each difference is described to {@code wrong}.
+ * The oracle's reference copy of a partition's committed records. A record is added as soon as a broker reports it as
+ * committed or a client reads it. From then on, every elected leader and ISR member must have the record. Mismatches
+ * are reported to the {@code wrong} callback.
  */
 final class CommittedLog {
 

@@ -8,12 +8,12 @@ import java.util.NavigableMap;
 import java.util.Set;
 
 /**
- * The records that compaction may remove from a log: aborted ones, those without a key, and those that a later
- * committed record of their key replaces. A tombstone or a marker may expire after {@code delete.retention.ms}, if the
- * replica has no record any more that it deletes or decides.
+ * Defines which records compaction may remove: aborted records, records without a key, and records superseded by a
+ * later committed record with the same key. A tombstone or transaction marker may be removed after
+ * {@code delete.retention.ms}, provided that the replica no longer has any record to which it applies.
  *
  * @param isCompacted whether the log was ever compacted; otherwise it must have all records
- * @param expiredBelow the offset below which {@code delete.retention.ms} may be over
+ * @param expiredBelow the offset below which {@code delete.retention.ms} may have elapsed
  */
 record CompactionRule(boolean isCompacted, long expiredBelow) {
 

@@ -13,7 +13,10 @@ import dev.seedlog.wire.message.BrokerHeartbeatRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The controller fences silent brokers (KIP-631), and a leader of the quorum resigns without a majority (KIP-595). */
+/**
+ * Checks that the controller fences a broker that stops sending heartbeats (KIP-631), and that a quorum leader resigns
+ * when it loses contact with the majority (KIP-595).
+ */
 final class ControllerDeadlines implements TimerWatch {
 
     private final ServerCluster cluster;
@@ -58,8 +61,8 @@ final class ControllerDeadlines implements TimerWatch {
     }
 
     /**
-     * A sole voter needs no fetches. So a leader is judged if it has several static voters, or after the election of a
-     * successor.
+     * A single voter stays leader without receiving fetches. A leader is therefore checked only if there are several
+     * static voters, or once a successor has been elected.
      */
     @Override
     public void onEvent(ServerNode server, Event event) {

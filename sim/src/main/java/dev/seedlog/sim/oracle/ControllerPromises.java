@@ -21,11 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Compares a response of the controller with the committed metadata. Later records may have changed it again, so any
- * state since the request may bear it out.
+ * Checks that a controller response is backed by committed metadata. Later records may already have changed the
+ * metadata again, so it is enough that any committed state since the request matches the response.
  *
  * @param states the committed states from the request to the response
- * @param broken gets each fact that none of them has, in words
+ * @param broken receives a description of each claim in the response that no state supports
  */
 record ControllerPromises(Collection<MetadataReplay.State> states, Consumer<String> broken) {
 

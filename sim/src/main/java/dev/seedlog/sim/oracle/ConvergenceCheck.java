@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks after the end of all faults that the clients finish in bounded time, and that every partition can be read
- * completely. These reads are the last ones of the history.
+ * Checks that, after all faults have ended, the clients finish in bounded time and every partition can be read to its
+ * end. These are the final reads in the operation history.
  */
 final class ConvergenceCheck {
 
@@ -144,7 +144,7 @@ final class ConvergenceCheck {
 
     /**
      * Runs until a condition holds, which is checked periodically. Brokers may still be restarted, if a partition has
-     * moved away from a lost disk.
+     * been reassigned away from a lost disk.
      */
     private boolean converges(BooleanSupplier condition) {
         long deadlineNanos = world.nowNanos() + PATIENCE_NANOS;

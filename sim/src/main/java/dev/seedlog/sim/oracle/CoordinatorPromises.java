@@ -34,10 +34,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Finds the {@link Promise}s in the messages of group and transaction coordinators.
+ * Extracts {@link Promise}s, which are claims that a committed record must back, from the messages of group and
+ * transaction coordinators.
  *
- * @param metadata has the names of topics
- * @param found gets each promise
+ * @param metadata used to look up topic names
+ * @param found receives each promise
  */
 record CoordinatorPromises(MetadataImage metadata, Consumer<Promise> found) {
 

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Passes messages, records, events and appends to the {@link TimerWatch}es. It watches transactions itself. */
+/**
+ * Dispatches messages, records, events and appends to the {@link TimerWatch}es, which check that timeouts are enforced.
+ * This class checks transaction timeouts itself.
+ */
 final class DeadlineWatches implements IoObserver, WireTap.RequestObserver, RecordEvents.RecordObserver {
 
     private static final Set<Api> APIS = EnumSet.of(Api.BROKER_HEARTBEAT, Api.CONSUMER_GROUP_HEARTBEAT,

@@ -18,11 +18,12 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that timers act in time. Other checks miss a late timer, because clients repair the situation themselves, and
- * the end of a run is patient.
+ * Checks that nodes enforce their timeouts on time. Other checks would miss a late timer, because clients recover by
+ * themselves and the final checks allow plenty of time.
  *
- * <p>An {@link Obligation} begins, is renewed and is discharged by what the oracle observes: messages, committed
- * records and events. The state of the timer plays no part, so a timer that was never started is late too.
+ * <p>An {@link Obligation} is an action that a node must take when a timeout expires. Obligations are opened, renewed
+ * and discharged based only on what the oracle observes: messages, committed records and events. The node's timer state
+ * is not consulted, so the check also detects a timer that was never started.
  *
  * <pre>
  *  0 s   the controller responds to a heartbeat of broker 2    the obligation to fence broker 2 is renewed
@@ -31,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * 12 s   offset 39 is committed, and broker 2 is not fenced      missed-deadline
  * </pre>
  *
- * <p>Time counts on the monotonic clock of the responsible node, and only while that node can act ({@link
- * Leaderships}). It starts again after a pause, and with another leader. A slow disk or network only delays the {@link
- * Duty.Evidence}, so neither needs an allowance.
+ * <p>Time is measured on the responsible node's monotonic clock, and only while that node is able to act
+ * ({@link Leaderships}). The countdown restarts after a process pause or a leader change. A slow disk or network only
+ * delays the {@link Duty.Evidence}, so neither needs extra tolerance.
  */
 final class Deadlines {
 
@@ -119,7 +120,7 @@ final class Deadlines {
                 .forEach(Countdown::renew);
     }
 
-    /** Checks all obligations, if that is due. No program may be in the middle of a turn. */
+    /** Checks all obligations if the check interval has elapsed. Must be called between event loop iterations. */
     void check() {
         if (world.nowNanos() >= nextCheckNanos) {
             nextCheckNanos = world.nowNanos() + CHECK_INTERVAL_NANOS;
@@ -127,7 +128,7 @@ final class Deadlines {
         }
     }
 
-    /** The time of an open obligation. */
+    /** Tracks the elapsed time of an open obligation. */
     private final class Countdown {
 
         private final Obligation obligation;

@@ -13,7 +13,9 @@ import java.util.Deque;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Passes the messages and the renamed files of nodes to the watches of promises, votes and snapshots. */
+/**
+ * Dispatches the nodes' messages and file renames to {@code PromiseWatch}, {@code VoteWatch} and {@code SnapshotWatch}.
+ */
 final class DecisionWatches implements IoObserver {
 
     /** Only hostile clients send larger messages of the watched APIs. */
@@ -48,7 +50,7 @@ final class DecisionWatches implements IoObserver {
         });
     }
 
-    /** Passes the committed batches of the metadata log to a further watch. */
+    /** Registers an additional observer of committed metadata log batches. */
     void observeMetadata(MetadataReplay.Observer observer) {
         replay.observe(observer);
     }

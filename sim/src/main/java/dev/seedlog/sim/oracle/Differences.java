@@ -1,6 +1,6 @@
 package dev.seedlog.sim.oracle;
 
-/** Receives the differences between a replica and what it should have. */
+/** Receives the differences between a replica's actual and expected contents. */
 @FunctionalInterface
 interface Differences {
 

@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fault of one file.
+ * A single fault to inject into a file, such as a flipped bit or a truncation.
  *
- * @param field the field or the place that it hits; empty if it hits the whole file
- * @param position the first byte that changes; for a cut, the new size
+ * @param field the affected field or location; empty if the entire file is affected
+ * @param position the first changed byte; for a truncation, the new size
  * @param amount the flipped bits, or the number of zeros
  */
 public record FileFault(Kind kind, String field, int position, int amount) {
@@ -80,9 +80,9 @@ public record FileFault(Kind kind, String field, int position, int amount) {
     }
 
     /**
-     * Draws a fault of a file: first one of these kinds, then its place.
+     * Picks a random fault for a file, by choosing one of the given kinds and then a location.
      *
-     * @return null if the file has no fault of these kinds
+     * @return null if none of the kinds applies to the file
      */
     public static @Nullable FileFault draw(String name, byte[] content, List<Kind> kinds, RandomSource random) {
         Map<Kind, List<FileFault>> byKind = allOf(name, content, false).stream()
@@ -115,7 +115,7 @@ public record FileFault(Kind kind, String field, int position, int amount) {
     }
 
     /**
-     * Damages a file.
+     * Injects this fault into a file.
      *
      * @param earlier its earlier version, for {@link Kind#EARLIER}
      * @return restores the bytes of a fault {@linkplain Kind#isInPlace in place}, unless they were overwritten
@@ -140,7 +140,7 @@ public record FileFault(Kind kind, String field, int position, int amount) {
     }
 
     /**
-     * Damages an object.
+     * Injects this fault into an object in the object store.
      *
      * @param earlier its earlier version, for {@link Kind#EARLIER}
      */

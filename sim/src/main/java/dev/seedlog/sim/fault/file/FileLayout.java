@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The structures of a file, and the fields in them. The end of a file's name decides its format. A file of an unknown
- * format is text, or else one structure of bytes.
+ * Describes where a file's structures and their fields are, so that faults can target each field. The file name suffix
+ * determines the format. A file in an unknown format is treated as text or, failing that, as a single binary structure.
  *
  * @param structures its batches, entries or lines, in order
  */
@@ -27,11 +27,11 @@ public record FileLayout(List<Structure> structures) {
     private static final List<Field> OF_SNAPSHOT_HEAD = fields("version:2", "checksum:4", "count:4");
     private static final Pattern WORD = Pattern.compile("[^\\s=:,{}\\[\\]\"]+");
 
-    /** A batch, an entry or a line. The positions of its fields count from its own. */
+    /** A batch, an entry or a line. Field positions are relative to the start of the structure. */
     public record Structure(int position, int sizeBytes, List<Field> fields) {
     }
 
-    /** A number, or a word of a text. */
+    /** A numeric field, or a word in a text file. */
     public record Field(String name, int position, int sizeBytes) {
     }
 

@@ -1,7 +1,7 @@
 /**
- * The faults of one file, which come from its bytes and not from what the code can check (Ganesan et al., "Redundancy
- * Does Not Imply Fault Tolerance", FAST 2017). The sweep tries all of them, and seeds draw from them. Begin with
- * {@link dev.seedlog.sim.fault.file.FileFault}.
+ * Faults that affect a single file. The faults are derived from the file's contents, regardless of what the broker is
+ * able to verify (Ganesan et al., "Redundancy Does Not Imply Fault Tolerance", FAST 2017). The file fault sweep tries
+ * every fault, and seeded runs pick faults at random. Start with {@link dev.seedlog.sim.fault.file.FileFault}.
  */
 @NullMarked
 package dev.seedlog.sim.fault.file;
