@@ -86,7 +86,7 @@ public enum FaultKind {
     BAD_STORE_READ("bad-store-read", Hits.Kind.STORE_MISREAD, Scope.BROKER, 10_000),
     /** Deletes or corrupts either a manifest or an object whose records the leader still has locally. */
     DAMAGED_OBJECT("damaged-object", null, Scope.BROKER, 12_000),
-    /** One broker or all restart with an empty store, or with an earlier copy. */
+    /** One or all brokers restart with an empty object store or an outdated copy of it. */
     WRONG_STORE("wrong-store", Hits.Kind.STORE_MISTAKEN, Scope.BROKER, 20_000);
 
     /** The set of targets from which the generator chooses for a fault kind. */

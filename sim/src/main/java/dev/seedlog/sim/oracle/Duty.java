@@ -1,6 +1,6 @@
 package dev.seedlog.sim.oracle;
 
-/** The actions that timers owe. {@link Deadlines} judges them. */
+/** The actions that a node must take when a timeout expires. {@link Deadlines} checks that they happen on time. */
 enum Duty {
 
     FENCING("fenced broker", Evidence.COMMIT, Storage.DURABLE),
@@ -21,7 +21,7 @@ enum Duty {
     /** The observation that proves, after the deadline, that the node has not acted. */
     enum Evidence {
 
-        /** The node reports the action at once, and has not done so. */
+        /** The node emits an event as soon as it acts, and no such event has been seen. */
         EVENT,
 
         /** All records that the node had appended by the deadline are committed, and none has the action. */
@@ -31,7 +31,7 @@ enum Duty {
         RESPONSE
     }
 
-    /** Whether the state behind a timer survives a change of the leader. */
+    /** Whether the state that a timer is based on survives a leader change. */
     enum Storage {
         DURABLE, VOLATILE
     }

@@ -13,8 +13,9 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Checks eligible leader replicas (KIP-966): a replica with every acknowledged record must stay eligible while fewer
- * than min.insync.replicas others are. A replica with damage lacks some.
+ * Checks eligible leader replicas (KIP-966). A replica that has every acknowledged record must stay in the ISR or ELR
+ * as long as fewer than min.insync.replicas other replicas are there. Corrupt replicas are exempt, because they are
+ * missing records.
  */
 record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Integer, TopicPartition> isDamaged) {
 
@@ -46,7 +47,7 @@ record EligibleWatch(MetadataImage before, MetadataImage after, BiPredicate<Inte
         return partition.replicas().stream().filter(partition::isInSyncOrEligible);
     }
 
-    /** Whether a broker has not registered again, after which it may lack records. */
+    /** Whether the broker epoch is unchanged. A broker that has registered again may be missing records. */
     private boolean hasSameEpoch(int broker) {
         BrokerImage then = before.cluster().broker(broker);
         BrokerImage now = after.cluster().broker(broker);

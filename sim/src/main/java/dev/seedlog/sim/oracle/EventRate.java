@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Detects hot loops: a run fails if it has more events or messages than its workload explains, for example because a
- * request is always served and sent again at once. Requests and responses are counted apart from events, because
- * messages that a program sends in one turn arrive with one event.
+ * Detects hot loops, such as a request that is resent immediately after every response. A run fails if it has more
+ * simulation events or messages than its workload can account for. Messages are counted separately from events, because
+ * the messages sent in one event loop iteration arrive as a single event.
  *
- * <p>The limits are generous, because clients retry rejected requests after their backoff. The events of the fault
- * {@code chunks} are not counted, because their number grows with the bytes of a message.
+ * <p>The limits are generous, because clients retry rejected requests after a backoff. Events caused by the
+ * {@code chunks} fault are not counted, because their number grows with the message size.
  */
 public final class EventRate {
 
@@ -29,9 +29,9 @@ public final class EventRate {
     private static final long WINDOW_NANOS = 5_000_000_000L;
     private static final int EVENTS_OF_A_PROCESS = 500;
     private static final int EVENTS_OF_A_REQUEST = 20;
-    /** The arrival, and the receiver's turn. */
+    /** The arrival, and the receiver's event loop iteration. */
     private static final int EVENTS_OF_A_MESSAGE = 2;
-    /** The arrival of a small piece of a message, its acknowledgement, and the receiver's turn. */
+    /** The arrival of a small piece of a message, its acknowledgement, and the receiver's event loop iteration. */
     private static final int EVENTS_OF_A_PIECE = 3;
     /** At each process: an operator's action can change the settings of all brokers and topics. */
     private static final int EVENTS_OF_AN_ACTION = 200;
@@ -46,7 +46,7 @@ public final class EventRate {
     private long events;
     private long messages;
 
-    /** Ends the run, which would take too long. */
+    /** Thrown to abort a run that would otherwise take too long. */
     public static final class Exceeded extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -73,7 +73,10 @@ public final class EventRate {
         world.in(WINDOW_NANOS, this::look);
     }
 
-    /** Declares a client that is in no plan. Each of its turns explains a request to every node. */
+    /**
+     * Registers a client that is not part of a plan. The client is allowed one request to every node per event loop
+     * iteration.
+     */
     public void addUnplanned(SimNode client) {
         unplanned.add(client);
     }
@@ -102,7 +105,9 @@ public final class EventRate {
         }
     }
 
-    /** The turns of a process per second since the last check. Their number restarts with the process. */
+    /**
+     * A process's event loop iterations per second since the last check. The counter resets when the process restarts.
+     */
     private long turnRate(SimNode node) {
         long before = turns.getOrDefault(node, 0L);
         return perSecond(node.turns() < before ? node.turns() : node.turns() - before);

@@ -5,10 +5,10 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that has left its sender, or a response with its request.
+ * An intercepted request, together with its response if one has been sent.
  *
- * @param sender the process that has sent the last of them
- * @param api their API
+ * @param sender the process that sent the response or, if there is no response yet, the request
+ * @param api the API of the request
  * @param requestNanos the time at which the request was sent
  * @param request the request
  * @param response the response; null if only the request was sent so far

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Compares the indexes of each segment on a simulated disk with its batches. Lookups with wrong entries may skip
- * records. The newest entries of an active segment are not on the disk.
+ * Checks the indexes of each segment on a simulated disk against the segment's batches, because a wrong index entry can
+ * make a lookup skip records. The newest index entries of the active segment are not on disk yet.
  */
 record IndexCheck(SimDisk disk, String directory, Differences wrong) {
 

@@ -15,8 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A leader proposes to remove a follower that lags for {@code replica.lag.time.max.ms}, and checks that twice in this
- * time. So after an append, the high watermark advances or the leader proposes another ISR, within 1.5 times that lag.
+ * Checks that a leader shrinks the ISR on time. A leader proposes removing a follower that has lagged for
+ * {@code replica.lag.time.max.ms}, and looks for such followers twice per period. Within 1.5 periods of an append,
+ * therefore, either the high watermark must advance or the leader must propose a new ISR.
  */
 final class IsrDeadlines implements TimerWatch {
 
@@ -50,7 +51,7 @@ final class IsrDeadlines implements TimerWatch {
         long appendNanos = world.nowNanos();
         deadlines.begin(shrink(partition), () -> {
             Leadership leader = leaderships.leader(partition);
-            // All followers lack a record in the moment of its append, which saves a read of their logs.
+            // No follower can have a record at the instant it is appended, so there is no need to read their logs.
             return leader != null && (world.nowNanos() == appendNanos || waitsForFollower(leader)) ? leader : null;
         }, leader -> leader.setting(BrokerConfigKeys.REPLICA_LAG_TIME_MAX_MS) * 3 / 2);
     }

@@ -5,9 +5,9 @@ import dev.seedlog.base.config.ConfigKey;
 import dev.seedlog.sim.cluster.ServerNode;
 
 /**
- * A process that leads a log in one epoch.
+ * Identifies the process that leads a log in a given epoch.
  *
- * @param incarnation the number of the process on its machine
+ * @param incarnation the sequence number of the process on its host
  * @param epoch the epoch of the quorum, or the partition epoch
  */
 record Leadership(ServerNode server, int incarnation, TopicPartition partition, int epoch) {

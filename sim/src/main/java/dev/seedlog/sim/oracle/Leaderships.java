@@ -34,8 +34,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the leader whose timers can act on a log. Its process runs, does not shut down, and has all its directories.
- * Its own view of the leadership equals the committed one.
+ * Determines which leader is currently responsible for enforcing a log's timeouts. A leader qualifies only if its
+ * process is running, is not shutting down, has no offline log directory, and agrees with the committed metadata about
+ * the leadership.
  */
 final class Leaderships implements QuorumObserver {
 
@@ -127,7 +128,7 @@ final class Leaderships implements QuorumObserver {
                 && process(leader.server()).committedQuorumEpoch == election.epoch() ? leader : null;
     }
 
-    /** The leader of a partition. Each change of the ISR begins another leadership. */
+    /** The leader of a partition. Each ISR change counts as a new leadership. */
     @Nullable Leadership leader(TopicPartition partition) {
         PartitionImage committed = committed(partition);
         ServerNode server = committed == null ? null : cluster.broker(committed.leader()).orElse(null);
@@ -192,7 +193,9 @@ final class Leaderships implements QuorumObserver {
         return endOffset(leader.server(), leader.partition());
     }
 
-    /** The end of a log on the disk; {@link Long#MAX_VALUE} if it is lost, or moves to another directory. */
+    /**
+     * The log end offset on disk, or {@link Long#MAX_VALUE} if the log is lost or a log directory move is in progress.
+     */
     long endOffset(ServerNode server, TopicPartition partition) {
         String directory = partition.equals(METADATA_LOG) ? server.metadataDirectory() + "/" + partition
                 : server.directoryOf(partition);

@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader of a share partition releases a record whose lock has expired (KIP-932). Locks are not stored, so only a
- * late acknowledgement that succeeds shows that it has not. The first record of each acquired range is judged.
+ * Checks that a share partition's leader releases a record when its acquisition lock expires (KIP-932). Locks are not
+ * persisted, so a missed release is visible only when a late acknowledgement succeeds. Only the first record of each
+ * acquired range is checked.
  */
 final class LockDeadlines implements TimerWatch {
 
@@ -123,7 +124,7 @@ final class LockDeadlines implements TimerWatch {
                         .anyMatch(each -> each.acknowledgeErrorCode() != ErrorCode.NONE.code()));
     }
 
-    /** The acknowledgement of a deleted record succeeds without a lock, so only topics that keep all are judged. */
+    /** Checks only topics that retain all records, because acknowledging a deleted record succeeds without a lock. */
     private void onAcquired(Exchange exchange, ShareFetchRequest request, int timeoutMs, TopicPartition partition,
             ShareFetchResponse.AcquiredRecords acquired) {
         Subject group = Subject.group(requireNonNull(request.groupId()));

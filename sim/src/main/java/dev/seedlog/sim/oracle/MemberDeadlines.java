@@ -29,13 +29,19 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A coordinator removes a member of a consumer, streams or share group that is silent or does not revoke (KIP-848). */
+/**
+ * Checks that the coordinator removes a consumer, streams or share group member that stops sending heartbeats or does
+ * not revoke its partitions in time (KIP-848).
+ */
 final class MemberDeadlines implements TimerWatch {
 
     private final Leaderships leaderships;
     private final Deadlines deadlines;
 
-    /** The timeouts of the members that revoke by heartbeats. {@link ClassicDeadlines} judges the others. */
+    /**
+     * The rebalance timeouts of members that confirm revocation through heartbeats. {@link ClassicDeadlines} checks the
+     * other members.
+     */
     private final Map<Obligation, Integer> rebalanceTimeoutsMs = new HashMap<>();
 
     MemberDeadlines(Leaderships leaderships, Deadlines deadlines) {

@@ -6,7 +6,10 @@ import dev.seedlog.sim.workload.history.Scope;
 import dev.seedlog.simworld.MemoryObserver;
 import dev.seedlog.simworld.SimNode;
 
-/** Checks that each memory budget holds after its evictions, and that complete requests have returned their memory. */
+/**
+ * Checks that memory usage is within each memory budget after eviction, and that completed requests have released their
+ * memory.
+ */
 public final class MemoryWatch implements MemoryObserver {
 
     private final Recorder recorder;

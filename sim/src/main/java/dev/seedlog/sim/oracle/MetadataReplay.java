@@ -46,7 +46,7 @@ final class MetadataReplay implements QuorumObserver {
         }
     }
 
-    /** Follows the committed batches, in their order. */
+    /** Receives the committed batches in log order. */
     interface Observer {
         void onBatch(MetadataImage before, List<MetadataRecord> records, MetadataImage after);
     }

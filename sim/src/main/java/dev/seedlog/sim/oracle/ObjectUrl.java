@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of the URL of a partition's object.
+ * The parsed URL of an object that belongs to a tiered partition.
  *
  * @param prefix the URL up to the name of the file, with its slash
  */

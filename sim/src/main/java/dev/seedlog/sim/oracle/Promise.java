@@ -10,10 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fact that a coordinator states in a message. A committed record must state the same, or a failover could undo it.
+ * A claim that a coordinator makes in a message. The claim must be backed by a committed record, or a failover could
+ * undo it.
  *
  * @param subject the group, or the producer id with its epoch
- * @param fact the fact in words; equal facts have equal words
+ * @param fact the claim as text; equal claims have equal text
  */
 record Promise(Subject subject, String fact) {
 

@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that no coordinator or controller sends a response or a marker before its record is committed. So a run shows
- * such a bug even if no fault hits the gap. {@link ReplicaWatch} and {@link QuorumWatch} check that the record stays.
+ * Checks that no coordinator or controller sends a response or transaction marker before the corresponding record is
+ * committed. This detects a premature response even if no fault occurs before the commit. {@link ReplicaWatch} and
+ * {@link QuorumWatch} check that the record is not lost later.
  */
 final class PromiseWatch {
 

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Compares the replicas of all partitions on the simulated disks when clients write no more. A follower must have the
- * committed records of its leader and no record that the leader lacks, also beyond the fault budget. The indexes of all
- * replicas must fit their logs, and no broker may have two logs of a partition.
+ * Compares the on-disk replicas of every partition after the clients have stopped writing. A follower must have all of
+ * the leader's committed records and no record that the leader does not have, even if the run exceeded the fault
+ * budget. Every replica's indexes must match its log, and no broker may have two logs for the same partition.
  *
  * @param ends the end offsets of the clients' partitions
  */
@@ -42,7 +42,7 @@ record QuietReplicas(ServerCluster cluster, ReplicaWatch watch, Map<TopicPartiti
 
             SimDisk disk = server.node().disk();
             String directory = server.directoryOf(partition);
-            // A replica that moves to another log directory has two.
+            // A replica has two directories during a log directory move.
             if (directory != null && !ReplicaLog.isBeingReplaced(disk, directory)) {
                 replicas.put(broker, ReplicaLog.read(disk, directory, 0));
                 IndexCheck indexes = new IndexCheck(disk, directory, wrong(broker, partition));

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * Compares the replicas of the metadata log: each epoch has at most one leader (Raft 5.2), and all nodes have the same
- * committed records, also after restarts (Raft 5.4).
+ * Checks Raft safety for the metadata log: each epoch has at most one leader (Raft 5.2), and all nodes have the same
+ * committed records, even after restarts (Raft 5.4).
  */
 public final class QuorumWatch implements QuorumObserver {
 
@@ -24,13 +24,16 @@ public final class QuorumWatch implements QuorumObserver {
         this(metadata, (broker, partition) -> false);
     }
 
-    /** The same for a cluster whose logs may be damaged. {@code isDamaged} tells whether a broker's replica is. */
+    /**
+     * Creates the check for a cluster whose logs may be corrupted. {@code isDamaged} tells whether a broker's replica
+     * is corrupt.
+     */
     public QuorumWatch(CommittedMetadata metadata, BiPredicate<Integer, TopicPartition> isDamaged) {
         metadata.observe(this);
         metadata.whenNewer((before, after) -> new EligibleWatch(before, after, isDamaged).check());
     }
 
-    /** Forgets all leaders and batches, because the quorum is recovered from a copy that may lack them. */
+    /** Forgets all leaders and batches, because the quorum is recovered from a copy that may not contain them. */
     public void forget() {
         leaders.clear();
         committed.clear();

@@ -48,7 +48,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes events of committed records: the assignments and offsets of groups, the states and markers of transactions.
+ * Converts committed records into timeline events for group assignments, offset commits, transaction state changes and
+ * transaction markers.
  */
 final class RecordEvents implements ReplicaWatch.Observer {
 

@@ -17,11 +17,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a cluster has recovered after the end of all faults, and then compares its replicas. It reads the logs
- * from the disks, so it judges records of any format, behind any listener, ACL or quota.
+ * Checks that the cluster recovers after all faults have ended, and then compares its replicas. Logs are read directly
+ * from disk, so the check works with any record format and regardless of listeners, ACLs or quotas.
  *
- * <p>The nodes that must recover are called members here. Without a majority of the controllers among them, nothing
- * has to recover.
+ * <p>In this class, "members" are the nodes that are expected to recover. Recovery is required only if the members
+ * include a majority of the controllers.
  */
 final class RecoveryCheck {
 
@@ -110,7 +110,7 @@ final class RecoveryCheck {
                                 && replicas.hasLed(member, partition.topic.id(), partition.name));
     }
 
-    /** Describes a replica that is damaged or does not end as the leader's does; null if there is none. */
+    /** Describes a replica that is corrupt or whose log end differs from the leader's; null if there is none. */
     private @Nullable String lag(Partition partition, List<ServerNode> members) {
         List<ServerNode> left = replicasOf(partition.state, members);
         for (ServerNode member : left) {

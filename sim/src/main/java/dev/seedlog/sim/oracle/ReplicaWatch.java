@@ -35,9 +35,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares each replica with the {@link CommittedLog} of its partition: a leader after its election, and a broker when
- * it joins the ISR. Each record that a client reads is compared, too. Beyond the fault budget, committed records may be
- * lost, so only records with the same offset and leader epoch are compared.
+ * Checks replicas against their partition's {@link CommittedLog}. A replica is checked when it is elected leader and
+ * when it joins the ISR. Every record that a client reads is checked too. A run that exceeds the fault budget may lose
+ * committed records, so in such a run only records with the same offset and leader epoch are compared.
  */
 public final class ReplicaWatch implements LogObserver {
 
@@ -82,7 +82,7 @@ public final class ReplicaWatch implements LogObserver {
     private record Replica(SimNode node, int incarnation, Uuid topicId, String directory) {
     }
 
-    /** The events of a replica since its last comparison. */
+    /** The changes to a replica since it was last checked. */
     private static final class Change {
         private int electedInEpoch = -1;
         private boolean joinedIsr;
@@ -125,7 +125,10 @@ public final class ReplicaWatch implements LogObserver {
         highWatermarks = observer;
     }
 
-    /** Whether the observers get the records of a topic in the turn that commits them. Others may lag. */
+    /**
+     * Whether observers receive the topic's records in the event loop iteration that commits them. Records of other
+     * topics may be delivered later.
+     */
     static boolean isReadAtOnce(String topic, Recorder recorder) {
         return COORDINATOR_TOPICS.contains(topic) || recorder.isTransactional(topic);
     }
@@ -176,7 +179,7 @@ public final class ReplicaWatch implements LogObserver {
         }
     }
 
-    /** A follower may have begun its log after uploaded records, which it never had to delete. */
+    /** A follower may start its log after the uploaded records, without ever having stored or deleted them. */
     private void skipUploaded(Uuid topicId, TopicPartition partition, ReplicaLog content) {
         CommittedLog log = log(topicId, partition);
         if (content.firstOffset() > log.startOffset
@@ -228,7 +231,7 @@ public final class ReplicaWatch implements LogObserver {
         CommittedLog log = log(topicId, partition);
         if (highWatermark > log.maxHighWatermark) {
             if (isReadAtOnce(partition.topic(), recorder) && node.disk().isDirectory(directory)) {
-                // The responses that have waited for these records are judged next.
+                // The responses that have waited for these records are checked next.
                 ReplicaLog.forEachRecord(node.disk(), directory, log.maxHighWatermark,
                         passOn(node, topicId, partition, highWatermark));
             }
@@ -331,7 +334,7 @@ public final class ReplicaWatch implements LogObserver {
     private void compare(Replica replica, TopicPartition partition, int leaderEpoch, Change change) {
         CommittedLog log = log(replica.topicId, partition);
         long knownEndOffset = log.endOffset;
-        // A broker may start to lead after newer leaders were elected. Then it may lack their committed records.
+        // A broker may start to lead after newer leaders were elected. Then it may be missing their committed records.
         boolean isElected = change.electedInEpoch == leaderEpoch;
         boolean mustHaveAll = isElected || change.joinedIsr;
         ReplicaLog content =
@@ -386,7 +389,7 @@ public final class ReplicaWatch implements LogObserver {
             });
             CommittedLog log = log(replica.topicId, partition);
             long expected = log.lastStableOffset(change.highWatermark);
-            // A transaction stays undecided while its marker may be among damaged batches.
+            // A transaction stays undecided while its marker may be among corrupt batches.
             boolean mayBeLower = DamagedFiles.isMarked(replica.node.disk(), replica.directory);
             // The replicas of a tiered topic follow the start of its manifest at different times.
             boolean mayStartEarlier = tiers.partition(replica.topicId, partition.partition()).manifest != null;

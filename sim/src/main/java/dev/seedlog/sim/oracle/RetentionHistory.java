@@ -11,14 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** All retention settings that each replica has had. A broker may still use an earlier one. */
+/**
+ * Tracks every retention configuration that each replica has had, because a broker may still be using an older
+ * configuration.
+ */
 final class RetentionHistory {
 
-    /** A restart may change the settings of a broker. */
+    /**
+     * Identifies a topic on a broker. Includes the process incarnation, because a restart may change broker settings.
+     */
     private record Key(String topic, int brokerId, int incarnation) {
     }
 
-    /** The different settings by the first {@code images} configurations, the newest first. */
+    /** The distinct retention settings in the first {@code images} configuration images, newest first. */
     private static final class Known {
         private final Deque<RetentionCheck> settings = new ArrayDeque<>();
         private int images;

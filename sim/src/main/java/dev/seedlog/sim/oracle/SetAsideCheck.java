@@ -10,8 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a set-aside file that a broker takes for refetched: each of its bytes belongs to a committed batch that the
- * log has with the same offsets, leader epoch and checksum, and that survives a power failure.
+ * Checks that it is safe to delete a quarantined file whose records the broker believes it has fetched again. Every
+ * byte of the file must belong to a committed batch that the log also contains, with the same offsets, leader epoch and
+ * checksum. The log's copy must be flushed, so that it survives a power failure.
  */
 final class SetAsideCheck {
 

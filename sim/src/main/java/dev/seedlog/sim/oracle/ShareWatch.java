@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Tells the history when the state of a share partition is loaded again, which clients cannot see. It also follows the
- * committed records of the share coordinators and of dead-letter topics.
+ * Records share partition state reloads in the operation history, because clients cannot observe them. Also tracks the
+ * committed records of share coordinators and dead-letter topics.
  */
 final class ShareWatch implements ReplicaWatch.Observer {
 

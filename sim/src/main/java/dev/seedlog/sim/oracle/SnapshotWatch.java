@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks each snapshot that a node has written or fetched: it equals the replay of the committed log up to its offset.
+ * Checks that every metadata snapshot that a node writes or fetches equals the result of replaying the committed log up
+ * to the snapshot's offset.
  */
 record SnapshotWatch(MetadataReplay replay, Recorder recorder) implements QuorumObserver {
 

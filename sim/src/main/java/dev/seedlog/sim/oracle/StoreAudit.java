@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the object store of a cluster that has recovered. The tiers of each partition must join without a gap, the
- * listed objects must be intact, and the sweeps must remove all objects that have no reason to stay.
+ * Checks the object store after the cluster has recovered. There must be no gap between a partition's remote and local
+ * log, every object listed in a manifest must be intact, and the brokers' cleanup must remove all objects that are no
+ * longer needed.
  */
 final class StoreAudit implements StoreObserver {
 

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the balancer leaves the replication throttles of a seed's operator alone, and removes its own. The
- * operator always changes the throttles of leaders and followers together. So a batch that takes its value from only
- * one of them is the balancer's.
+ * Checks that the balancer removes its own replication throttles and never changes the throttles set by the simulated
+ * operator. The operator always changes leader and follower throttles together, so a metadata batch that removes the
+ * operator's value from only one of the two must have come from the balancer.
  */
 final class ThrottleWatch implements MetadataReplay.Observer {
 
@@ -47,7 +47,7 @@ final class ThrottleWatch implements MetadataReplay.Observer {
         }
     }
 
-    /** The fate of the operator's part of a setting. */
+    /** What a metadata batch did to the values that the operator had put in a throttle setting. */
     private enum Fate {
         ABSENT,
         KEPT,

@@ -30,9 +30,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Judges each write of a node to the object store when it takes effect. A manifest lists only objects that equal the
- * committed log, and drops records only as retention allows. An object is only deleted if its records have expired or
- * are listed elsewhere. So the records below the end of any manifest are safe, and replicas need not have them.
+ * Checks each object store write when it takes effect. A manifest may list only objects that match the committed log,
+ * and may drop records only as retention allows. An object may be deleted only if its records have expired or are
+ * listed elsewhere. It follows that records below the end offset of any manifest are safe, and replicas need not keep
+ * them locally.
  */
 final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
 
@@ -167,7 +168,7 @@ final class TierWatch implements StoreObserver, ReplicaWatch.Observer {
         int turnOffEpoch = turnOffEpoch(topic.id(), next.partition());
         boolean isAfterTurnOff = last == null ? turnOffEpoch > 0
                 : last.isDisabled() || last.leaderEpoch() < Math.min(turnOffEpoch, next.leaderEpoch());
-        // A damaged manifest fences no leader, and a rebuilt one lacks the segments that are damaged.
+        // A corrupt manifest cannot fence a leader, and a rebuilt manifest omits corrupt segments.
         if (last != null && !uploaded.isManifestDamaged && !mayBeDamaged(topic.name())) {
             checkSuccessor(last, next, isAfterTurnOff,
                     (offset, what) -> broken("wrong-manifest", Scope.of(partition).at(offset),

@@ -5,10 +5,13 @@ import dev.seedlog.sim.cluster.ServerNode;
 import dev.seedlog.wire.WireMessage;
 import java.util.List;
 
-/** Derives the obligations of some timers from observations. {@link Deadlines} judges them. */
+/**
+ * Observes the cluster to determine which timeouts a node must enforce. {@link Deadlines} checks that the resulting
+ * obligations are met on time.
+ */
 interface TimerWatch {
 
-    /** An event of a node, in the middle of its turn. */
+    /** Handles a node's event. Called during the node's event loop iteration. */
     default void onEvent(ServerNode server, Event event) {
     }
 

@@ -6,7 +6,7 @@ import dev.seedlog.metadata.TopicImage;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The settings of a topic for tiered storage. None of them has a default on the broker. */
+/** A topic's tiered storage settings. None of these settings has a broker-level default. */
 record TopicTiering(Map<String, String> config) {
 
     static TopicTiering of(MetadataImage image, TopicImage topic) {

@@ -9,7 +9,7 @@ import java.util.NavigableMap;
 import java.util.stream.LongStream;
 
 /**
- * Compares a segment that a manifest has begun to list with the committed log.
+ * Checks an uploaded segment against the committed log when the segment first appears in a manifest.
  *
  * @param isBeyondBudget whether committed records may be lost. Then only records of the same epoch are compared
  */

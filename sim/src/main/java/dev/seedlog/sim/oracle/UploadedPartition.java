@@ -7,14 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a partition as the nodes have written them. Damage by a test or a fault does not change them. */
+/**
+ * The oracle's record of a partition's objects as the nodes wrote them. Corruption injected by a test or a fault does
+ * not affect this record.
+ */
 final class UploadedPartition {
 
     /** The URL of the objects up to their names; empty before the first write. */
     String prefix = "";
     /** The manifest that was written last. */
     @Nullable PartitionManifest manifest;
-    /** Whether a fault has damaged that manifest. */
+    /** Whether a fault has corrupted the manifest. */
     boolean isManifestDamaged;
     /** The records below this offset need not be in any tier. */
     long expiredBelow;
@@ -27,7 +30,7 @@ final class UploadedPartition {
     /** The committed batches by their base offsets. */
     final TreeMap<Long, Batch> batches = new TreeMap<>();
 
-    /** The facts of a batch that retention depends on. */
+    /** The batch attributes that retention depends on. */
     record Batch(long endOffset, int sizeBytes, long maxTimestampMs) {
     }
 

@@ -13,8 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that a vote is durable when it is sent, and that its node never forgets it (Raft 5.2). A candidate's request
- * is its vote for itself. Only a fault that changes the file {@code quorum-state} may take a vote away.
+ * Checks that a node persists its vote before sending it, and never forgets the vote (Raft 5.2). A candidate's vote
+ * request counts as a vote for itself. A vote may be lost only through a fault that modifies the {@code quorum-state}
+ * file.
  */
 final class VoteWatch {
 

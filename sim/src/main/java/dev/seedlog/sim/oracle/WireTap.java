@@ -23,8 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the requests of some APIs and their responses, as they leave their senders. It passes them on after the
- * current event of the world, when the turn that has sent them has also reported its commits.
+ * Intercepts and decodes the requests and responses of selected APIs as they are sent. Messages are passed on after the
+ * current simulation event, by which time the sender has also reported the commits from the same event loop iteration.
  */
 public final class WireTap implements IoObserver {
 
@@ -48,7 +48,7 @@ public final class WireTap implements IoObserver {
     record Received(String sender, String receiver, @Nullable Api api, @Nullable WireMessage message) {
     }
 
-    /** Observes the time in which a node may process a request. */
+    /** Notified of the start and end of the period in which a node may be processing a request. */
     interface RequestObserver {
 
         void onReceived(Received request);
@@ -132,7 +132,7 @@ public final class WireTap implements IoObserver {
         }
     }
 
-    /** A connection. */
+    /** The decoding state of one connection. */
     private final class Tap {
 
         private final String opener;

@@ -1,4 +1,7 @@
-/** Observes the logs and metadata of the nodes in a run, and checks them. Begin with {@code ReplicaWatch}. */
+/**
+ * The test oracle, which inspects the nodes' logs and metadata during a simulated run and reports violated guarantees.
+ * Start with {@code ReplicaWatch}.
+ */
 @NullMarked
 package dev.seedlog.sim.oracle;
 

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Divides the bytes of one connection into requests and responses, decodes them, and adds them to a page. */
+/** Splits one connection's bytes into requests and responses, decodes them, and adds them to the timeline viewer. */
 final class Conversation {
 
     private static final int MAX_DECODED_BYTES = 16 << 20;
@@ -25,7 +25,7 @@ final class Conversation {
     private record Request(Api api, short version, Mark mark) {
     }
 
-    /** A message that has arrived when its receiver has read so many bytes of the connection. */
+    /** A message in flight. It has arrived once the receiver has read {@code endPosition} bytes from the connection. */
     private record InFlight(long endPosition, Mark mark) {
     }
 

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives each event that changes the owners of a group's partitions a table of all members. This happens after the run,
- * because only later records name a member and show that a coordinator's decision was committed.
+ * Builds the group assignment tables in the timeline viewer. Each event that changes partition ownership gets a table
+ * of all group members. The tables are built after the run, because a member's name and whether an assignment was
+ * committed are known only from later records.
  */
 final class GroupOwners {
 

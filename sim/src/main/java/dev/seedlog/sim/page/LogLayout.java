@@ -7,7 +7,7 @@ import dev.seedlog.record.RecordReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The leader epochs of a log, and its holes: the offsets whose records were compacted or lost. */
+/** Summarizes a log for the timeline viewer: the leader epochs, and the gaps where records were compacted or lost. */
 final class LogLayout {
 
     private final List<List<Long>> epochs = new ArrayList<>();

@@ -8,7 +8,10 @@ import dev.seedlog.tier.bucket.RemoteSegment;
 import dev.seedlog.tier.bucket.RemoteSegments;
 import java.util.List;
 
-/** Shows the manifest of each tiered partition as one more replica, with the uploaded segments. */
+/**
+ * Shows each tiered partition's manifest in the timeline viewer, as an additional replica that holds the uploaded
+ * segments.
+ */
 record ManifestTracks(SimWorld world, Page page) implements StoreObserver {
 
     /** The name by which {@code panels.js} finds the samples. */

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A point, a bar or an arrow on the page. It is added when it begins, and completed later. */
+/** A point, bar or arrow in the timeline viewer. A mark is added when its activity starts, and is completed later. */
 final class Mark {
 
     /** The end of a mark that lasts as long as the run, or of a message that never arrives. */
@@ -13,7 +13,7 @@ final class Mark {
 
     private static final int MAX_DETAIL_CHARACTERS = 4000;
 
-    /** The kinds of marks, with the number of each that a page holds. */
+    /** The kinds of marks, each with the maximum number of marks that the timeline viewer keeps. */
     enum Kind {
         /** An operation of a client. */
         OPERATION(250_000),

@@ -16,8 +16,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Adds the events, roles, outages and faults of nodes to a page. A role comes from the node's own events, so a deposed
- * leader that still acts as one shows as a leader.
+ * Adds node events, roles, outages and faults to the timeline viewer. Roles are derived from each node's own events, so
+ * a deposed leader is shown as a leader for as long as it believes that it leads.
  */
 public final class NodeLanes {
 
@@ -39,7 +39,7 @@ public final class NodeLanes {
         add(timed);
     }
 
-    /** Adds the next event of a node, of a client's machine, or of the committed metadata. */
+    /** Adds the next event of a node, of a client host, or of the committed metadata. */
     void add(TimedEvent timed) {
         if (timed.event() instanceof MachineEvent event) {
             addOfMachine(timed.nanos(), timed.node(), event, timed.text());

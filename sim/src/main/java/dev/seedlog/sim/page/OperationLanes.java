@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the operations and the faults of a history to a page. */
+/** Adds a history's client operations and faults to the timeline viewer. */
 public final class OperationLanes implements OpSink {
 
     private static final String FAULTS = "faults";

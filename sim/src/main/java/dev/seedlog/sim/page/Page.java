@@ -28,10 +28,10 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The content of a timeline page. If there are too many marks of a kind, it keeps those nearest to the first violation,
- * and says so.
+ * Collects the data for the timeline viewer and writes it as an HTML file. If there are too many marks of one kind,
+ * only the marks closest to the first violation are kept, and the viewer shows a notice.
  *
- * <p>The file holds the content as JSON lines, compressed and in Base64. So no name in it can be taken for HTML.
+ * <p>The data is embedded as compressed, Base64-encoded JSON lines, so names in the data cannot be interpreted as HTML.
  */
 public final class Page {
 
@@ -85,7 +85,7 @@ public final class Page {
         notes.add(sentence);
     }
 
-    /** Adds a mark that begins no earlier than the others of its kind. */
+    /** Adds a mark. Marks of the same kind must be added in order of start time. */
     Mark add(Mark mark) {
         Deque<Mark> kept = marks.computeIfAbsent(mark.kind(), unseen -> new ArrayDeque<>());
         if (kept.size() == mark.kind().maxCount()) {
@@ -104,7 +104,7 @@ public final class Page {
         evidence.add(mark);
     }
 
-    /** Writes the page. */
+    /** Writes the timeline viewer's HTML file. */
     public void write(Path file) throws IOException {
         StringBuilder scripts = new StringBuilder();
         for (String script : SCRIPTS) {

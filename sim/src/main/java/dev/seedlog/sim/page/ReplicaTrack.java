@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Follows the log of one replica on its simulated disk. After an append, it only reads the new bytes. */
+/** Tracks one replica's on-disk log for the timeline viewer. After an append, only the new bytes are read. */
 final class ReplicaTrack {
 
     private static final long UNKNOWN = -1;
@@ -29,7 +29,7 @@ final class ReplicaTrack {
         this.disk = disk;
     }
 
-    /** Notes a directory that was touched. The log follows when a replica moves. */
+    /** Records a modified directory, so that tracking follows the replica after a log directory move. */
     void locate(String touched) {
         if (!touched.equals(directory) && (directory.isEmpty() || disk.isDirectory(touched))) {
             directory = touched;

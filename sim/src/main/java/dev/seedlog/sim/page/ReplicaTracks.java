@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The logs of all replicas. Those that an event of the world has changed are sampled after it. */
+/** Tracks all replica logs for the timeline viewer. After each simulation event, samples the logs that changed. */
 final class ReplicaTracks {
 
     /** The directory of a partition, or a segment in it. */

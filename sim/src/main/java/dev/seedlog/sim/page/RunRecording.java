@@ -23,7 +23,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Fills a page by running a plan once more. The first run has found the violations, and pays nothing for the page. */
+/**
+ * Collects the data for the timeline viewer by running a plan a second time. The first run finds the violations without
+ * any recording overhead.
+ */
 public final class RunRecording implements RunObserver, IoObserver, LogObserver {
 
     private final Page page;
@@ -44,7 +47,7 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
         this.nodes = new NodeLanes(page);
     }
 
-    /** The page of a run. */
+    /** Builds the timeline viewer for a run. */
     public static Page pageOf(String title, Run run) {
         SeedResult first = run.result();
         Page page = new Page(title, first.verdict().word(), run.plan().summary() + "; "
@@ -77,12 +80,14 @@ public final class RunRecording implements RunObserver, IoObserver, LogObserver 
         world.objectStore().observe(new ManifestTracks(world, page));
     }
 
-    /** Makes the page open on the whole run, with the lanes of these processes first and the brokers folded. */
+    /**
+     * Makes the timeline viewer initially show the entire run, with these processes first and the brokers collapsed.
+     */
     public void focusOn(List<String> processes) {
         page.focusOn(processes);
     }
 
-    /** Completes the page after the run. */
+    /** Completes the timeline viewer's data after the run. */
     public void onEnd() {
         timeline.coordinatorPartitions().forEach(page::addCoordinatorPartition);
         nodes.complete(timeline.memberNames());

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.replay;
 
-/** A text is no plan that this build can run. The message says where and why. */
+/** Thrown when a plan file is invalid or cannot be run by this build. The message gives the location and the reason. */
 public final class BadPlanException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;

@@ -4,7 +4,7 @@ import dev.seedlog.sim.report.Violation;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names the cause of a violation, so that failures with the same one form a group. */
+/** Derives a key by which similar failures are grouped: the violation kind and, for an exception, the source line. */
 public final class Cause {
 
     /** A frame of our code. Those in {@code base} are helpers that many callers share. */

@@ -3,8 +3,8 @@ package dev.seedlog.sim.replay;
 import java.util.List;
 
 /**
- * Proposes parts to remove from a failing input: all of them, then halves, quarters and finally single ones (Zeller and
- * Hildebrandt). The caller tries each proposal, and reports the result.
+ * Minimizes a failing input by delta debugging (Zeller and Hildebrandt). Proposes removing all parts, then halves,
+ * quarters and finally individual parts. The caller tries each proposal and reports the result.
  *
  * @param <T> the type of the parts
  */

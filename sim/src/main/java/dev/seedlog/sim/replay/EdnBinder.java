@@ -18,10 +18,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** Overrides the components of a default record with the keys of an EDN map; the inverse of {@link EdnWriter}. */
+/**
+ * Deserializes an EDN map into a Java record, taking missing components from a default record. This is the inverse of
+ * {@link EdnWriter}.
+ */
 final class EdnBinder {
 
-    /** The components that a run divides by, or draws below. No other number may be negative, except for shorts. */
+    /**
+     * Components that must be positive, because they are used as divisors or as bounds for random numbers. All other
+     * numbers except shorts must be non-negative.
+     */
     private static final Set<String> POSITIVE = Set.of("id", "partitions", "meanPauseNanos", "maxPending", "maxRecords",
             "maxValueBytes", "requestTimeoutNanos", "minBackoffNanos", "maxBackoffNanos", "retryBackoffNanos",
             "bytesPerMilli", "windowBytes", "queueLimitBytes", "capacityBytes", "mailboxCapacity");

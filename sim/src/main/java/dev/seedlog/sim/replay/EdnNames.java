@@ -4,8 +4,8 @@ import java.lang.reflect.RecordComponent;
 import java.util.Locale;
 
 /**
- * The keywords of a plan's file: {@code meanPauseNanos} is {@code :mean-pause}, and {@code ADD_VOTER}
- * {@code :add-voter}.
+ * Maps Java names to the EDN keywords in plan files. For example, {@code meanPauseNanos} becomes {@code :mean-pause}
+ * and {@code ADD_VOTER} becomes {@code :add-voter}.
  */
 final class EdnNames {
 

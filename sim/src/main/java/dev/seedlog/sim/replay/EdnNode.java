@@ -8,11 +8,11 @@ import us.bpsm.edn.Keyword;
 import us.bpsm.edn.printer.Printers;
 
 /**
- * A value in an EDN text, with its place for error messages.
+ * A parsed EDN value, with its source location for error messages.
  *
  * @param value a scalar, a list of nodes, or a map from scalars to nodes; null for {@code nil} and for a missing key
- * @param line its line, from 1; for a value of a map, that of its key
- * @param path the keys that lead to it, each after a blank
+ * @param line the 1-based line number; for a map value, the line of its key
+ * @param path the keys that lead to the value, each preceded by a space
  */
 record EdnNode(@Nullable Object value, int line, String path) {
 

@@ -12,7 +12,7 @@ import us.bpsm.edn.parser.Scanners;
 import us.bpsm.edn.parser.Token;
 import us.bpsm.edn.printer.Printers;
 
-/** Builds {@link EdnNode}s from the tokens of edn-java, whose own parser keeps no lines. */
+/** Builds {@link EdnNode}s from the tokens of edn-java, whose own parser does not track line numbers. */
 final class EdnNodeParser {
 
     private static final int MAX_DEPTH = 32;
@@ -98,7 +98,7 @@ final class EdnNodeParser {
         return new EdnNode(null, input.line, "").error(problem);
     }
 
-    /** A text that counts the lines that were read. */
+    /** Parser input that tracks the current line number. */
     private static final class Input implements Parseable {
         private final String text;
         private int position;

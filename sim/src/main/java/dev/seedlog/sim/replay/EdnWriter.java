@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import us.bpsm.edn.printer.Printers;
 
 /**
- * Writes records as EDN maps, for people to read: a value that fits into a line gets one. {@link EdnNames} has the
- * names of keys and constants. Only null components are left out, so a changed default changes no saved plan.
+ * Serializes Java records as human-readable EDN maps, keeping each value on one line if it fits. {@link EdnNames}
+ * defines the names of keys and constants. Every non-null component is written, so changing a default does not affect
+ * saved plans.
  */
 final class EdnWriter {
 
@@ -23,7 +24,7 @@ final class EdnWriter {
     private EdnWriter() {
     }
 
-    /** The text of a value that begins in a column. */
+    /** Formats a value that starts at the given column. */
     static String write(Object value, int column) {
         if (value instanceof Fault || value instanceof String) {
             return Printers.printString(value.toString());

@@ -1,6 +1,8 @@
 package dev.seedlog.sim.replay;
 
-/** Writes a plan as a JUnit test, which fails as long as its run has a violation. */
+/**
+ * Generates the source of a JUnit test from a plan. The test fails for as long as running the plan causes a violation.
+ */
 public final class JavaScenario {
 
     private static final String TEMPLATE = """

@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Seeds with a known failure that is not mended yet. A folder has the plan of each one, as {@code seed-N.edn} or
- * {@code seed-N.shrunk.edn}. Such a seed still runs, and is skipped only if it shows nothing but the saved violation.
+ * Seeds with a known failure that has not been fixed yet. Their plans are stored in a directory as {@code seed-N.edn}
+ * or {@code seed-N.shrunk.edn}. These seeds still run, and are reported as skipped only if the saved violation is their
+ * only failure.
  */
 public final class OpenSeeds {
 

@@ -15,17 +15,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a plan's file: one EDN map with the components of a {@link Plan}, and the outcome of its run when it
- * was written. The keys follow the records of the plan, and each has a default. So only a renamed or removed
- * component is a new {@link #VERSION}.
+ * The contents of a plan file: a single EDN map with the components of a {@link Plan} and the outcome of the run at the
+ * time it was saved. The keys mirror the plan's record components and all have defaults, so only renaming or removing a
+ * component requires a new {@link #VERSION}.
  *
  * @param version the version of the format
  * @param violation the kind of the first violation; null if the run passed, or for a plan that never ran
  * @param hash the hash of the trace; null for a plan that never ran
  * @param faults the faults, first because they are read and edited most
- * @param noiseSeed the seed of the noise
+ * @param noiseSeed the seed for delays and other random choices that the plan does not specify
  * @param topology the nodes
- * @param settings the configuration of the nodes and of their world
+ * @param settings the configuration of the nodes and the simulated environment
  * @param workload the topics and the clients
  */
 public record PlanFile(int version, @Nullable String violation, @Nullable String hash, List<Fault> faults,
@@ -75,7 +75,7 @@ public record PlanFile(int version, @Nullable String violation, @Nullable String
         return HEAD + EdnWriter.write(this, 0) + "\n";
     }
 
-    /** Writes the file by a rename, so that an interrupted process leaves a whole plan. */
+    /** Writes the file atomically with a rename, so that an interrupted process never leaves a partial plan. */
     public void write(Path file) throws IOException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             // A rename would replace the link or the device itself.

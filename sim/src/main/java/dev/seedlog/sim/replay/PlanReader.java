@@ -32,7 +32,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Reads the parts of a plan over their {@link PlanDefaults}. The default of a part follows from the earlier parts. */
+/**
+ * Reads the sections of a plan file, taking missing values from {@link PlanDefaults}. A section's defaults depend on
+ * the sections read before it.
+ */
 final class PlanReader {
 
     private final EdnNode root;

@@ -5,7 +5,7 @@ import dev.seedlog.sim.draw.Plan;
 import dev.seedlog.sim.workload.plan.TopicPlan;
 
 /**
- * The figures that shrinking lowers.
+ * The measures of a plan's size that shrinking tries to reduce.
  *
  * @param faults all faults, forced rare paths included
  * @param clients the clients of the workload and the optional ones

@@ -5,12 +5,12 @@ import dev.seedlog.sim.report.SeedResult;
 import java.util.function.Function;
 
 /**
- * Runs the plan of a file, and compares the outcome with the one in the file.
+ * Runs a saved plan and compares the outcome with the outcome recorded in the plan file.
  *
- * <p>A change of the code or of the plan shifts the timing of a run, which can hide a violation that is not mended. So
- * a run that differs from the saved one and passes is repeated with other noise.
+ * <p>Changing the code or the plan shifts the timing of a run, which can hide a bug that has not been fixed. If a run
+ * passes but differs from the saved run, it is therefore repeated with other noise seeds, which vary the timing.
  *
- * @param run the run that shows a violation, or else the one with the noise of the file
+ * @param run the run that shows a violation, or else the run with the saved noise seed
  * @param conclusion the comparison, as a sentence
  */
 public record Replay(Run run, String conclusion) {
@@ -46,7 +46,7 @@ public record Replay(Run run, String conclusion) {
                         + (run == first ? "." : ", with :noise-seed " + run.plan().noiseSeed() + "."));
     }
 
-    /** A changed check judges the same trace differently. */
+    /** Whether the same trace now gets a different verdict, which means that a check has changed. */
     private static boolean hasNewVerdict(PlanFile file, Run run) {
         return file.violation() == null ? run.firstViolation().isPresent() : !run.shows(file.violation());
     }

@@ -13,11 +13,11 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Makes a failing plan smaller, as long as its run has a violation with the same {@link Cause} as the first one.
- * It removes time, faults and clients, and then tries {@link SimplerPlans}.
+ * Shrinks a failing plan while preserving a violation with the same {@link Cause} as the original run's first
+ * violation. Shortens the run, removes faults and clients, and then tries {@link SimplerPlans}.
  *
- * <p>Each change shifts all later timing, so a candidate can pass by chance. When no candidate fails any more, each is
- * tried again with other noise. Equal inputs give equal results.
+ * <p>Every change shifts all later timing, so a candidate plan can pass by chance. When no candidate fails any more,
+ * each candidate is retried with other noise seeds. Shrinking is deterministic.
  */
 public final class Shrinker {
 
@@ -25,7 +25,7 @@ public final class Shrinker {
     private static final int[] NOISE_SEEDS = {1, 3};
     private static final long SECOND = Nanos.ofSeconds(1);
 
-    /** Follows the shrinking, and can end it. */
+    /** Receives progress updates, and can stop the shrinking. */
     @FunctionalInterface
     public interface Observer {
         /**
@@ -85,7 +85,10 @@ public final class Shrinker {
         return runs;
     }
 
-    /** Searches the shortest duration in whole seconds by bisection. The noise stays, so the run is a prefix. */
+    /**
+     * Finds the shortest failing duration, in whole seconds, by binary search. The noise seed is unchanged, so each
+     * shorter run is a prefix of the original.
+     */
     private void removeTail() {
         long passes = 0;
         long fails = (best.plan().settings().durationNanos() + SECOND - 1) / SECOND;

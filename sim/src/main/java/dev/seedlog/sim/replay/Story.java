@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints a small run in a few lines: its cluster, its clients, its faults, and then its report. */
+/** Prints a short summary of a small run: the cluster, the clients, the faults, and then the report. */
 public final class Story {
 
     private Story() {

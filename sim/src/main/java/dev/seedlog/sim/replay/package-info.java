@@ -1,6 +1,6 @@
 /**
- * A run as data: the file of a plan, its replay, and the shrinking of a plan that fails. Begin with {@code PlanFile}
- * and {@code Shrinker}. The commands are in {@code sim.cli}.
+ * Saves plans to files, replays them, and shrinks failing plans. Start with {@code PlanFile} and {@code Shrinker}. The
+ * command-line tools are in {@code sim.cli}.
  */
 @NullMarked
 package dev.seedlog.sim.replay;

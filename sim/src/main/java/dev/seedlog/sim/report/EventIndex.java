@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The events of a run by their {@link Subject}, and the roles that nodes had for each partition. */
+/** Indexes a run's events by {@link Subject}, and tracks the roles that nodes held for each partition. */
 final class EventIndex {
 
     private final Map<Integer, String> servers;
@@ -114,7 +114,7 @@ final class EventIndex {
         return partition.name().substring(0, Math.max(0, partition.name().lastIndexOf('-')));
     }
 
-    /** Whether a machine is a node of the cluster, not a client. */
+    /** Whether a host is a node of the cluster, not a client. */
     boolean isServer(String node) {
         return servers.containsValue(node);
     }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Selects the events that explain a violation. They fit on a screen. Client operations, losses of records, restarts and
- * the events since the first operation of the violation are omitted last.
+ * Reduces the events that explain a violation to about one screen of output. The highest priority goes to client
+ * operations, record losses, restarts, and events since the first operation involved in the violation.
  */
 final class EventSelection {
 
@@ -28,7 +28,7 @@ final class EventSelection {
     /** A check that fails without client operations has its cause in about this time before. */
     private static final long RECENT_NANOS = 2_000_000_000L;
 
-    /** The priority of an event if there are too many, in ascending order. */
+    /** The priority of an event when some events must be omitted, from lowest to highest. */
     private enum Weight {
         MINOR, EARLIER_OF_NODE, EARLIER, OF_NODE, EARLIER_RESTART, KEPT, LOSS, CALL
     }
@@ -67,7 +67,7 @@ final class EventSelection {
         more.filter(each -> each.nanos() <= violation.nanos() && explained.add(each)).forEach(events::add);
     }
 
-    /** The selected events of a subject's story, and client operations, in order. */
+    /** The selected events from a subject's timeline, merged in order with the client operations. */
     Excerpt excerpt(Subject story, List<Line> calls) {
         events.sort(Comparator.comparingLong(Occurrence::nanos));
         int found = events.size();

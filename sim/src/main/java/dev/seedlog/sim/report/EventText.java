@@ -10,8 +10,9 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts an event into words from the name and the components of its record: {@code Truncated(orders-0, 9, 7, 7)} becomes
- * {@code truncated: from offset 9, to offset 7, high watermark 7}. So a reader finds the code by the words.
+ * Formats an event using the name and components of its Java record: {@code Truncated(orders-0, 9, 7, 7)} becomes
+ * {@code truncated: from offset 9, to offset 7, high watermark 7}. Readers can therefore find the code by searching for
+ * the words in a report.
  */
 final class EventText {
 

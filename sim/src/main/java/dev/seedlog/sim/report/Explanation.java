@@ -20,8 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the events that may explain a violation: those of its subject, of what that depends on, and of the nodes while
- * they served it. An {@link EventSelection} then makes them fit on a screen.
+ * Finds the events that may explain a violation. These are the events of the violation's subject (such as a partition
+ * or group), of anything the subject depends on, and of the nodes while they served the subject. {@link EventSelection}
+ * then reduces the events to fit on a screen.
  */
 final class Explanation {
 
@@ -72,7 +73,7 @@ final class Explanation {
                 : new Violation(violation.kind(), scope, violation.what(), nanos.getMin(), nanos.getMax(), List.of());
     }
 
-    /** The story of one node has all that it did. That of all nodes only has their faults. */
+    /** A single node's timeline includes all of its events. The timeline for all nodes includes only their faults. */
     private void addNode(String name) {
         selection.add(index.all().filter(each -> each.node().equals(name) && !isOfClientLinks(each)
                 || !name.isEmpty() && each.event() instanceof MetadataChange.OfPartition));
@@ -96,7 +97,7 @@ final class Explanation {
         add(group, event -> !(event instanceof RecordEvent.OffsetCommitted commit)
                 || scope.includes(Subject.of(commit.partition())));
         addCoordinator(group);
-        // The id of a client is the name of its machine.
+        // A client's id is also its host name.
         Stream<String> ofClassic = index.of(group, RecordEvent.Assigned.class)
                 .flatMap(assigned -> assigned.shares().stream()).map(RecordEvent.Assigned.Share::clientId);
         Stream.concat(ofClassic, index.of(group, RecordEvent.MemberEpoch.class).map(RecordEvent.MemberEpoch::clientId))

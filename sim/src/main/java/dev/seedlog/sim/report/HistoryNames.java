@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The names that reports and pages have for the numbers in a history. They come from the history's profiles. */
+/**
+ * Maps the numeric ids in an operation history to readable names for reports and the timeline viewer. The names come
+ * from the history's profile entries.
+ */
 public final class HistoryNames implements OpSink {
 
     private final Map<Long, String> partitions = new HashMap<>();

@@ -3,9 +3,9 @@ package dev.seedlog.sim.report;
 import java.util.Locale;
 
 /**
- * A line of a report: an event in words, perhaps repeated.
+ * A report line that describes an event, which may have occurred several times.
  *
- * @param nanos the virtual time of the first one
+ * @param nanos the virtual time of the first occurrence
  * @param node the node or client
  * @param text the description
  * @param times the number of repetitions

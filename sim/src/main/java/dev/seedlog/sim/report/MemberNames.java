@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The names that reports and pages show for member ids. A member of a consumer or streams group draws its id, which
- * says nothing about its client. It is named as a classic member is: by its client id and four characters of its id.
+ * Maps group member ids to readable names for reports and the timeline viewer. Consumer and streams group members
+ * generate random ids that do not identify the client. They are therefore displayed like classic members, as the client
+ * id plus four characters of the member id.
  */
 public final class MemberNames {
 

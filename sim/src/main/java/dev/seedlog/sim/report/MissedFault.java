@@ -3,7 +3,7 @@ package dev.seedlog.sim.report;
 import dev.seedlog.sim.draw.Fault;
 
 /**
- * A fault of a plan that was skipped or hit nothing.
+ * A planned fault that was skipped or had no effect.
  *
  * @param fault the fault
  * @param reason for example {@code skipped: the process is down}

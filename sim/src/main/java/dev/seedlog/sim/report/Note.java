@@ -4,10 +4,10 @@ import dev.seedlog.env.event.Event;
 import dev.seedlog.env.event.Subject;
 
 /**
- * An event that only has words: a step of a test, a fault in a history, or a line of a log file.
+ * A free-text event, such as a test step, a fault in a history, or a line from a log file.
  *
- * @param subject the thing that it concerns
- * @param summary the words
+ * @param subject what the event is about
+ * @param summary the text
  */
 public record Note(Subject subject, String summary) implements Event.Summarized {
 }

@@ -6,7 +6,7 @@ import dev.seedlog.env.event.NodeEvent;
 import dev.seedlog.env.event.Subject;
 import dev.seedlog.simworld.MachineEvent;
 
-/** An event in the story of its subject, with what only that story shows: its repetitions, and lost records. */
+/** An event in a subject's timeline, annotated with how often it was repeated and how many records were lost. */
 final class Occurrence {
 
     private static final long REPEATED_NANOS = Nanos.ofSeconds(1);
@@ -56,7 +56,7 @@ final class Occurrence {
         return true;
     }
 
-    /** The name of its subject, unless the story is about that. */
+    /** The name of the event's subject, unless that is also the subject of the timeline. */
     String prefixIn(Subject story) {
         return first.subject().equals(story) ? "" : first.prefix();
     }

@@ -15,7 +15,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Puts the operations of clients into the words of reports and pages. */
+/** Formats client operations for reports and the timeline viewer. */
 public final class OperationText {
 
     private static final int MAX_LISTED = 3;

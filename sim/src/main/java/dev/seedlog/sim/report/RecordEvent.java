@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A committed record of a coordinator. Nodes do not report these, because there is one for each request. */
+/**
+ * A timeline event derived from a committed coordinator record. Nodes do not emit these events themselves, because that
+ * would mean one event per request.
+ */
 public sealed interface RecordEvent extends Event.Summarized {
 
     /** A step of a transaction. */
@@ -17,7 +20,7 @@ public sealed interface RecordEvent extends Event.Summarized {
         Subject producer();
     }
 
-    /** The state of a transactional id. */
+    /** A state transition of a transactional id. */
     record Transition(Subject subject, TransactionState state, Subject producer, List<TopicPartition> partitions)
             implements OfTransaction {
         @Override
@@ -36,7 +39,7 @@ public sealed interface RecordEvent extends Event.Summarized {
         }
     }
 
-    /** An offset of a group. It has a producer if it is part of a transaction. */
+    /** An offset commit by a group. The producer is set if the commit is transactional. */
     record OffsetCommitted(Subject subject, TopicPartition partition, long offset, @Nullable Subject producer)
             implements RecordEvent {
         @Override
@@ -54,7 +57,7 @@ public sealed interface RecordEvent extends Event.Summarized {
         }
     }
 
-    /** The assignment of a generation of a group. */
+    /** The partition assignment for one group generation. */
     record Assigned(Subject subject, int generation, List<Share> shares) implements RecordEvent {
 
         /** The partitions of one member. */

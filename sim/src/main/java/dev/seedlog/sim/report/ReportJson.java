@@ -12,7 +12,7 @@ public final class ReportJson {
     /**
      * The result of a seed.
      *
-     * @param settings the most important settings that it has drawn
+     * @param settings the most important settings generated from the seed
      */
     public static String of(SeedResult result, String settings) {
         JsonObject object = new JsonObject().put("seed", result.seed()).put("verdict", result.verdict().word())

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The kinds of events that a healthy cluster has all the time. A report shows only those that are near a violation. */
+/** The kinds of events that occur constantly in a healthy cluster. Reports show these events only near a violation. */
 enum Routine {
     TRANSACTIONS(RecordEvent.OfTransaction.class::isInstance, 6, 8),
     COMMITS(RecordEvent.OffsetCommitted.class::isInstance, 3, 3),

@@ -27,7 +27,7 @@ public record SeedResult(long seed, Verdict verdict, long virtualNanos, long eve
      * The hash of a trace.
      *
      * @param hex the hash at the end
-     * @param checkpoints the hashes on the way
+     * @param checkpoints the intermediate hashes
      */
     public record TraceMark(String hex, long[] checkpoints) {
     }
@@ -36,7 +36,7 @@ public record SeedResult(long seed, Verdict verdict, long virtualNanos, long eve
      * The parts of its plan that a run has exercised.
      *
      * @param totals the counts
-     * @param missedFaults the faults that were skipped or hit nothing, in the order of the plan
+     * @param missedFaults the faults that were skipped or had no effect, in the order of the plan
      */
     public record Coverage(Totals totals, List<MissedFault> missedFaults) {
     }

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The periods in which nodes had a role, such as a replica of a partition. A fault outside of them did not touch it.
+ * Tracks the periods in which each node held a role, such as being a replica of a partition. A fault on a node is
+ * relevant to the role only if it occurred during such a period.
  */
 final class Tenures {
 

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Collects the events of a run, to explain its failure. They are only put into words then. The oldest are dropped. */
+/**
+ * Collects a run's events so that a failure can be explained. Events are formatted only when an explanation is needed.
+ * The oldest events are dropped when there are too many.
+ */
 public final class Timeline {
 
     /** The source of the committed changes of brokers and partitions. */
@@ -40,7 +43,7 @@ public final class Timeline {
         this.servers = servers;
     }
 
-    /** Passes each further event to an observer. */
+    /** Passes each subsequent event to an observer. */
     public void observe(Consumer<TimedEvent> observer) {
         observers.add(observer);
     }
@@ -92,8 +95,8 @@ public final class Timeline {
     }
 
     /**
-     * The events that explain violations: the story of the first one with its client operations, then those of a few
-     * other subjects. No event is in two excerpts.
+     * Selects the events that explain the violations: first the timeline of the first violation, with its client
+     * operations, then the timelines of a few other subjects. No event appears in two excerpts.
      */
     public List<Excerpt> explain(List<Violation> violations) {
         if (violations.isEmpty()) {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts events, summed over seeds. If one stays zero in a large range, the range has not tested it. */
+/**
+ * Coverage counters, summed across seeds. A counter that stays at zero over a large seed range indicates behavior that
+ * those seeds did not test.
+ */
 public final class Totals {
 
     /** The counted events. */
@@ -26,7 +29,7 @@ public final class Totals {
         CUTS_WITHIN_BUDGET("power cuts within the budget"),
         /** Power failures in runs beyond the fault budget. */
         CUTS_BEYOND_BUDGET("power cuts beyond the budget"),
-        /** Kills and power failures during a turn that writes. */
+        /** Kills and power failures during an event loop iteration that writes to disk. */
         CUT_TURNS("turns cut in the middle"),
         /** Kills and power failures right after a rare path. */
         CUT_AFTER_RARE_PATHS("nodes felled after a rare path"),
@@ -108,11 +111,11 @@ public final class Totals {
         SETTINGS("settings written"),
         /** ListOffsets responses with a log start offset above 0. */
         MOVED_STARTS("partitions without their oldest records"),
-        /** Segments that a manifest has begun to list. */
+        /** Segments that were added to a manifest. */
         UPLOADS("segments uploaded"),
         /** Reads of records from the object store. */
         REMOTE_READS("reads of uploaded records"),
-        /** Followers that began their logs after uploaded records. */
+        /** Followers that started their logs after uploaded records. */
         SKIPPED_UPLOADS("replicas begun after uploaded records"),
         /** Objects of segments that sweeps have deleted. */
         SWEPT_OBJECTS("objects swept"),
@@ -136,11 +139,11 @@ public final class Totals {
         VOTERS_REMOVED("voters removed"),
         /** Reassignments that were started with a throttle. */
         THROTTLED("reassignments throttled"),
-        /** Moves of the balancer that have reached their target. */
+        /** Completed balancer reassignments. */
         BALANCER_MOVES("balancer's moves finished"),
         /** Those that the balancer or an operator has cancelled or replaced. */
         BALANCER_MOVES_GIVEN_UP("balancer's moves given up"),
-        /** Finished moves off a broker that was down, and was not being decommissioned. */
+        /** Completed reassignments away from a broker that was down and was not being decommissioned. */
         DEAD_REPLICAS_REPLACED("replicas of dead brokers replaced"),
         /** Balances that an operator has requested, and that are complete or cancelled. */
         BALANCES("requested balances ended"),
@@ -182,9 +185,9 @@ public final class Totals {
         CONFIGS_DENIED("guest's settings denied"),
         /** Changes of a SCRAM password. */
         PASSWORDS("passwords changed"),
-        /** Logins with the current SCRAM password. */
+        /** Authentication attempts with the current SCRAM password. */
         LOGINS("logins accepted"),
-        /** Logins with a former SCRAM password, or with one that was never set. */
+        /** Authentication attempts with a former SCRAM password, or with one that was never set. */
         REJECTED_LOGINS("logins rejected"),
         /** Voters that lost their metadata and were replaced. */
         VOTERS_LOST("voters without their metadata");

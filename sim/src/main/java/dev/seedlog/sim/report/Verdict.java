@@ -4,7 +4,7 @@ package dev.seedlog.sim.report;
 public enum Verdict {
     /** No violation. */
     OK("ok", 0),
-    /** The run has a known failure that is not mended yet, and no other. */
+    /** The run's only failure is a known failure that has not been fixed yet. */
     SKIPPED("skipped", 0),
     /** A violation was found. */
     VIOLATED("violated", 1),

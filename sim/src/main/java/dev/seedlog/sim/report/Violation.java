@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A violation, perhaps with many occurrences.
+ * A violated guarantee found in a run. One instance may represent many occurrences.
  *
  * @param kind the name of the anomaly, as in Jepsen if it exists there
- * @param scope the things that it is about
+ * @param scope the affected partition, group or other subjects
  * @param what the description in one line, with names and counts
  * @param fromNanos the virtual time of the first operation that shows it
  * @param nanos the virtual time of the first occurrence
@@ -46,7 +46,7 @@ public record Violation(String kind, Scope scope, String what, long fromNanos, l
         this(kind, scope, what, fromNanos, nanos, operations, List.of(), null);
     }
 
-    /** A violation of the whole cluster. */
+    /** Creates a violation that concerns the entire cluster. */
     public Violation(String kind, String what, long nanos, List<String> operations) {
         this(kind, Scope.CLUSTER, what, nanos, nanos, operations);
     }

@@ -1,6 +1,6 @@
 /**
- * The results of runs: violations with their timelines, verdicts and counts. Begin with {@code Timeline}. Events are
- * selected by their types and subjects, never by their words.
+ * Reports the results of runs: violations with their event timelines, verdicts and coverage counters. Start with
+ * {@code Timeline}. Events are selected by type and subject, never by their text.
  */
 @NullMarked
 package dev.seedlog.sim.report;

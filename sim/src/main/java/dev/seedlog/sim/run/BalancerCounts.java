@@ -10,7 +10,7 @@ import dev.seedlog.sim.report.Totals.Count;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Counts the goals and the moves of the balancer, and the brokers that leave and join. */
+/** Counts balancer goals, balancer reassignments, and brokers that leave or join the cluster. */
 final class BalancerCounts {
 
     private final Totals totals;

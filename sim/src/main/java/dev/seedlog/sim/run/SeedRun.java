@@ -21,8 +21,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Runs a {@link Plan} on a {@link SimulatedCluster}: it starts the clients of the workload and the faults, lets the
- * time of the plan pass, and has the cluster judged.
+ * Runs a {@link Plan} on a {@link SimulatedCluster}. Starts the workload clients and fault injection, simulates the
+ * plan's duration, and then verifies the cluster.
  */
 public final class SeedRun {
 

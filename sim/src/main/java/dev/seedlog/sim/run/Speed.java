@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The speed of the simulator: events and virtual time per second of one core. The first third of the seeds is ignored,
- * because the JVM is warming up.
+ * Measures simulator throughput, as events and virtual time per second on one core. The first third of the seeds is
+ * ignored, because the JVM is warming up.
  */
 public final class Speed {
 

@@ -12,8 +12,8 @@ import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.sim.workload.history.Scope;
 
 /**
- * Checks that new topics have the defaults of the right role: those of brokers for internal topics, and for
- * automatically created ones if brokers set them; otherwise those of controllers.
+ * Checks that new topics take their defaults from the correct node role. Internal topics use the broker's defaults, as
+ * do auto-created topics if the broker configures those defaults. All other topics use the controller's defaults.
  */
 record TopicDefaults(Plan plan, Recorder recorder) {
 

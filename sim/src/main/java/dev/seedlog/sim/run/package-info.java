@@ -1,4 +1,4 @@
-/** Runs single seeds and ranges of seeds. Begin with {@code SeedRun}. */
+/** Runs single seeds and ranges of seeds. Start with {@code SeedRun}. */
 @NullMarked
 package dev.seedlog.sim.run;
 

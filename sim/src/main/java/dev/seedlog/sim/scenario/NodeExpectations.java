@@ -9,7 +9,7 @@ import dev.seedlog.sim.cluster.ReplicaLog;
 import dev.seedlog.sim.driver.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
-/** Expectations about a node and its logs. Each runs the world until it holds. */
+/** Scenario assertions about a node and its logs. Each assertion runs the simulation until its condition holds. */
 public final class NodeExpectations {
 
     private final ScenarioContext story;

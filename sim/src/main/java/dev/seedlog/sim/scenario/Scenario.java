@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A story on a {@link SimulatedCluster}, told step by step with clients whose history is checked:
+ * A scripted, step-by-step test on a {@link SimulatedCluster}. Client operations are recorded and checked:
  *
  * <pre>{@code
  * try (var t = Scenario.on(simulated(7).brokers(3)).topic("orders", partitions(1), replicas(3), minIsr(2))) {
@@ -29,11 +29,11 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>An action takes no time. An expectation runs the world until it holds, and fails after a minute with a {@link
- * dev.seedlog.sim.driver.ClusterFailure}.
+ * <p>Actions take no virtual time. An expectation runs the simulation until its condition holds, or fails after a
+ * minute with a {@link dev.seedlog.sim.driver.ClusterFailure}.
  *
- * <p>{@link #close} closes the cluster, which ends all faults. A consumer then reads all topics of the scenario, and
- * the clients' history is checked as that of any run.
+ * <p>{@link #close} closes the cluster, which ends all faults. A consumer then reads all of the scenario's topics, and
+ * the clients' operation history is checked as in any other run.
  */
 public final class Scenario implements AutoCloseable {
 
@@ -64,7 +64,7 @@ public final class Scenario implements AutoCloseable {
         return on(cluster.start());
     }
 
-    /** Tells a story on a cluster that serves. Closing the scenario closes the cluster. */
+    /** Creates a scenario on a running cluster. Closing the scenario closes the cluster. */
     public static Scenario on(SimulatedCluster cluster) {
         return new Scenario(cluster);
     }
@@ -138,7 +138,7 @@ public final class Scenario implements AutoCloseable {
         return cluster().nodes();
     }
 
-    /** Begins an expectation about a node. */
+    /** Starts an expectation about a node. */
     public NodeExpectations expect(SimulatedNode node) {
         return new NodeExpectations(story, node);
     }

@@ -25,12 +25,12 @@ public final class ScenarioBalancer {
         this.admin = admin;
     }
 
-    /** Requests a balance, without waiting for the moves. */
+    /** Requests a balance, without waiting for the reassignments. */
     public ScenarioBalancer balance() {
         return execute(BalancerCalls.of(BalancerAction.BALANCE));
     }
 
-    /** Requests the removal of a broker, without waiting for the moves. */
+    /** Requests the removal of a broker, without waiting for the reassignments. */
     public ScenarioBalancer decommission(SimulatedNode node) {
         return execute(BalancerAction.DECOMMISSION, node);
     }
@@ -65,7 +65,7 @@ public final class ScenarioBalancer {
         return result(BalancerCalls.status());
     }
 
-    /** Expects that a move runs, and returns the first one. */
+    /** Expects a reassignment to be in progress, and returns the first reassignment. */
     public BalancerStatusField.MoveEntry expectMove() {
         return expect("a move runs", status -> !status.moves().isEmpty()).moves().get(0);
     }
@@ -77,7 +77,7 @@ public final class ScenarioBalancer {
         return this;
     }
 
-    /** Expects that the balancer reaches all goals, and keeps no move or throttle. */
+    /** Expects the balancer to reach all goals and leave no reassignment or throttle behind. */
     public ScenarioBalancer expectRest() {
         expect("the balancer is at rest", status -> status.state().equals(BalancerState.IDLE.name())
                 && BalancerImage.of(story.cluster().metadata()).throttles().isEmpty());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The producers of a scenario. The check at its end waits until they have all results. */
+/** Tracks a scenario's producers, so that the final check can wait until all of their sends have completed. */
 final class ScenarioClients implements Clients {
 
     private final ScenarioContext story;

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parts that all objects of a scenario share: the cluster, its topics and its clients. */
+/** The state shared by all objects in a scenario: the cluster, the topics and the clients. */
 final class ScenarioContext {
 
     static final long MILLI = 1_000_000;
@@ -89,7 +89,7 @@ final class ScenarioContext {
                 + image.leaderEpoch() + ", ISR " + image.isr() + (image.elr().isEmpty() ? "" : ", ELR " + image.elr());
     }
 
-    /** Starts a client on its own machine. */
+    /** Starts a client on its own host. */
     SimNode client(String kind, NodeProgram program) {
         return cluster.startClient(kind + "-" + ++clients, program);
     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A node's copy of the metadata log, with its faults and the operator's tools. */
+/** Scenario steps that inject faults into a node's metadata log and run operator tools on it. */
 public final class ScenarioMetadataLog {
 
     private final ScenarioContext story;
@@ -45,14 +45,14 @@ public final class ScenarioMetadataLog {
         return this;
     }
 
-    /** Expects that the node finds damage and sets its files aside. */
+    /** Expects the node to detect corruption and quarantine its files. */
     public ScenarioMetadataLog expectSetAside() {
         story.cluster().awaitUntil(node + " sets its metadata log aside", () -> files.setAside() > 0,
                 () -> "it has not");
         return this;
     }
 
-    /** Expects that the node sets its files aside and fetches the whole log again. */
+    /** Expects the node to quarantine its files and fetch the entire log again. */
     public ScenarioMetadataLog expectRepaired() {
         expectSetAside();
         story.cluster().awaitUntil(node + " has repaired its metadata log", () -> !files.isUnderRepair(),

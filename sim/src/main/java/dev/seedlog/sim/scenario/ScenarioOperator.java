@@ -51,7 +51,7 @@ public final class ScenarioOperator {
         return this;
     }
 
-    /** Requests an unclean leader election, which gives up the replicas that do not run. */
+    /** Requests an unclean leader election, which stops waiting for the offline replicas. */
     public ScenarioOperator electUncleanly(String partition) {
         admin.have(partition + " has an unclean election",
                 PlacementCalls.electUnclean(ScenarioContext.partition(partition)));

@@ -14,7 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer. Each record is sent at once as a batch of its own, by default to the first partition of the first topic.
+ * A producer for scenarios. Each record is sent immediately in its own batch, by default to the first partition of the
+ * first topic.
  */
 public final class ScenarioProducer {
 
@@ -101,7 +102,7 @@ public final class ScenarioProducer {
         return this;
     }
 
-    /** Expects that further records are acknowledged. */
+    /** Expects that additional records are acknowledged. */
     public ScenarioProducer expectProgress(int records) {
         int now = program().acked();
         story.cluster().awaitUntil(records + " more records of " + name + " are acknowledged",

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The voters of the metadata quorum. */
+/** Scenario steps that inspect and change the voters of the metadata quorum. */
 public final class ScenarioVoters {
 
     private static final String LISTENER = "CONTROLLER";

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The options of a topic. The defaults are one partition and at most 3 replicas. */
+/** An option for creating a topic in a scenario. The defaults are one partition and at most 3 replicas. */
 public final class TopicOption {
 
     private final Consumer<Shape> effect;

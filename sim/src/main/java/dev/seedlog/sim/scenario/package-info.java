@@ -1,4 +1,6 @@
-/** Scenarios on a simulated cluster, step by step. Begin with {@link dev.seedlog.sim.scenario.Scenario}. */
+/**
+ * An API for scripted, step-by-step tests on a simulated cluster. Start with {@link dev.seedlog.sim.scenario.Scenario}.
+ */
 @NullMarked
 package dev.seedlog.sim.scenario;
 

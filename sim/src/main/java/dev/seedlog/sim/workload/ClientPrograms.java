@@ -38,7 +38,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The client programs of a workload, for the simulator and for real clusters. */
+/** Creates a workload's client programs, for both simulated and real clusters. */
 public final class ClientPrograms implements Clients {
 
     private final Workload workload;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The clients of a run, and their pending work at the end. */
+/** Gives the final checks access to a run's clients, including any work that the clients have not finished. */
 public interface Clients {
 
     /** Describes the pending work, or returns null. */

@@ -7,14 +7,17 @@ import dev.seedlog.sim.workload.plan.ClientPlan;
 import dev.seedlog.sim.workload.txn.Derivations;
 import org.jspecify.annotations.Nullable;
 
-/** Runs some clients of a plan on another client library. They record into the same history as all others. */
+/**
+ * Replaces some of a plan's clients with implementations that use a different client library. The replacements record
+ * their operations in the same history as the other clients.
+ */
 @FunctionalInterface
 public interface Substitutes {
 
     /** Replaces no client. */
     Substitutes NONE = (client, workload, derivations) -> null;
 
-    /** The program of a replaced client. That of a consumer or a member must also be a {@link ReadingProgram}. */
+    /** The program of a replacement client. Consumers and group members must also implement {@link ReadingProgram}. */
     interface Program extends KillableProgram {
 
         /** Describes the pending work, or returns null. A pipeline is not asked before all writers have finished. */

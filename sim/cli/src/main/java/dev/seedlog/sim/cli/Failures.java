@@ -28,7 +28,7 @@ final class Failures {
 
     private final Map<String, Group> groups = new LinkedHashMap<>();
 
-    /** The seeds with one cause, the run of the first one, and the file of its plan if it is saved. */
+    /** The seeds that failed with the same cause, with the first such run and its plan file, if saved. */
     private record Group(Set<Long> seeds, Run first, @Nullable SavedPlan saved) {
     }
 
@@ -46,7 +46,10 @@ final class Failures {
         this.options = options;
     }
 
-    /** Adds a failed run. The first one of its cause is saved at once, or else explained. */
+    /**
+     * Adds a failed run. The first run with a given cause is saved immediately; if it is not saved, its report is
+     * printed.
+     */
     void add(Run run) {
         groups.computeIfAbsent(Cause.of(run.result().violations().get(0)), cause -> newGroup(cause, run)).seeds()
                 .add(run.result().seed());

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** The file of the option {@code --history}. It is opened before the run, so that a long run is not in vain. */
+/**
+ * The output file for {@code --history}. The file is opened before the run, so that an unwritable path does not waste a
+ * long run.
+ */
 final class HistoryFile {
 
     private final CommandSpec spec;

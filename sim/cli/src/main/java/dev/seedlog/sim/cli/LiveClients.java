@@ -62,7 +62,7 @@ final class LiveClients {
         return this;
     }
 
-    /** Lets the clients use TLS and log in. */
+    /** Lets the clients use TLS and authentication. */
     LiveClients withSecurity(ClientSecurity ofClients) {
         security = ofClients;
         return this;
@@ -74,7 +74,7 @@ final class LiveClients {
         return this;
     }
 
-    /** Adds the option that draws the run. */
+    /** Sets the option that writes the timeline viewer for the run. */
     LiveClients withPage(TimelineOption option) {
         page = option;
         return this;
@@ -157,7 +157,7 @@ final class LiveClients {
         return timeline;
     }
 
-    /** Waits for the end of the clients' node. */
+    /** Waits for the node that runs the clients to exit. */
     private static final class Listener implements NodeListener {
         private final CountDownLatch over;
         private volatile @Nullable String why;

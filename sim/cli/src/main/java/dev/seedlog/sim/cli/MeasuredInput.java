@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Reads a file, and shows other threads how much of it has been read in blocks. */
+/** A file input stream that exposes its read progress to other threads. Only bulk reads are counted. */
 final class MeasuredInput extends FilterInputStream {
 
     private final long sizeBytes;

@@ -18,7 +18,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of {@code sim} and {@code replay} that write the plan of a run, shrink it, and draw it. */
+/**
+ * The {@code sim} and {@code replay} options for saving a run's plan, shrinking it, and writing the timeline viewer.
+ */
 final class PlanOptions {
 
     private static final String JAVA = ".java";
@@ -69,7 +71,7 @@ final class PlanOptions {
      * Does what the options ask for.
      *
      * @param simulator runs smaller plans
-     * @param name the beginning of the file's name for a shrunk plan, without {@code --plan}
+     * @param name the file name prefix for a shrunk plan if {@code --plan} is not given
      */
     void apply(Run run, Function<Plan, SeedResult> simulator, String name) {
         Run kept = run;

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A line on a terminal that shows how far long work is, and is erased at its end. Files and pipes get nothing. A thread
- * of its own redraws the line, so the elapsed time advances even while the work reports nothing.
+ * A terminal progress line for long-running work, erased when the work finishes. Nothing is printed to files or pipes.
+ * A dedicated thread redraws the line, so the elapsed time advances even when no progress is reported.
  */
 final class ProgressLine implements AutoCloseable {
 

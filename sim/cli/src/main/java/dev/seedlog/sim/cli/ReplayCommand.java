@@ -29,7 +29,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs the plan of a file in the simulator. */
+/** The {@code replay} command, which runs a saved plan in the simulator. */
 @Command(name = "replay", mixinStandardHelpOptions = true, sortOptions = false,
         description = {"Runs a plan that 'sim' or you have written.", "",
             "Each part has a default, so this is a whole plan: {:faults [\"kill node 2 at 12s for 300ms\"]}. A fault"

@@ -7,7 +7,7 @@ import dev.seedlog.sim.run.RunObserver;
 import dev.seedlog.simworld.SimWorld;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the virtual time of a single run, for its progress line and its log. */
+/** Tracks a single run's virtual time for the progress line and for log output. */
 final class RunProgress implements RunObserver {
 
     private final long durationNanos;

@@ -5,7 +5,7 @@ import dev.seedlog.sim.report.Report;
 import dev.seedlog.sim.report.SeedResult;
 import java.io.PrintWriter;
 
-/** Prints a row for each run, below a line with the names of the columns. */
+/** Prints a table with a header and one row per run. */
 final class RunTable {
 
     private final PrintWriter out;

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** The file that a command writes a plan to. During shrinking, it always has the smallest plan so far. */
+/**
+ * The file that a command writes a plan to. During shrinking, the file always contains the smallest failing plan found
+ * so far.
+ */
 final class SavedPlan {
 
     private final CommandLine command;
@@ -70,7 +73,7 @@ final class SavedPlan {
         }
     }
 
-    /** Shrinks a run into this file, and prints its story. No further run starts after {@code limitNanos}. */
+    /** Shrinks a run into this file, and prints a summary. No new run starts after {@code limitNanos}. */
     Run shrink(Run failed, Function<Plan, SeedResult> simulator, long limitNanos) {
         long beganNanos = System.nanoTime();
         BooleanSupplier hasTime = () -> System.nanoTime() - beganNanos < limitNanos;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param first the first seed
  * @param last the last seed
- * @param limit the time after which no further seed starts
+ * @param limit the time after which no new seed starts
  */
 record SeedChoice(long first, long last, @Nullable Duration limit) {
 

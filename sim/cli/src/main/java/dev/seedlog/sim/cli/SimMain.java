@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** The main class that adds the commands of the simulator to those of {@link Main}. */
+/** The main class, which adds the simulator's commands to the commands in {@link Main}. */
 public final class SimMain {
 
     private static final String SIM = "sim";
@@ -28,7 +28,7 @@ public final class SimMain {
     /** The command line for these arguments; without any, it has all commands. */
     public static CommandLine commandLine(String... arguments) {
         Map<String, Supplier<Object>> commands = Main.commands();
-        // A method reference would load the class of its command at once.
+        // A method reference would load the class of its command immediately.
         commands.put(SIM, () -> new SimCommand());
         commands.put(REPLAY, () -> new ReplayCommand());
         commands.put("storm", () -> new StormCommand());

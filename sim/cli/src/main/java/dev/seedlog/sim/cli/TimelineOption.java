@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** The option {@code --timeline}, which writes a run or a history as a web page. */
 final class TimelineOption {
 
-    /** Builds the page. It is not called without the option. */
+    /** Builds the timeline viewer. Called only if the option is given. */
     @FunctionalInterface
     interface Source {
         Page page() throws IOException;
@@ -39,7 +39,7 @@ final class TimelineOption {
         }
     }
 
-    /** Writes the page, if the option is given. */
+    /** Writes the timeline viewer, if the option is given. */
     void write(Source source) {
         if (file != null) {
             try {

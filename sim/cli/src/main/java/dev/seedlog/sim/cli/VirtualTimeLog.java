@@ -7,7 +7,7 @@ import dev.seedlog.simworld.SimNode;
 import dev.seedlog.simworld.SimWorld;
 import java.util.Locale;
 
-/** Gives the log lines of a run its virtual time and the simulated node. Each run has a thread of its own. */
+/** Adds the virtual time and the simulated node's name to a run's log lines. Each run has its own thread. */
 record VirtualTimeLog(SimWorld world) implements ThreadLog {
 
     private static final double NANOS_PER_SECOND = 1e9;

@@ -1,4 +1,4 @@
-/** The commands {@code sim}, {@code storm}, {@code workload} and {@code check}. */
+/** The commands {@code sim}, {@code replay}, {@code storm}, {@code workload} and {@code check}. */
 @NullMarked
 package dev.seedlog.sim.cli;
 

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a proxied connection, with the bytes that were not passed on yet. The end of the stream is passed on
- * after all bytes.
+ * One direction of a proxied connection. Buffers the bytes that have not been forwarded yet, and forwards end-of-stream
+ * only after all buffered bytes.
  */
 final class Flow {
 

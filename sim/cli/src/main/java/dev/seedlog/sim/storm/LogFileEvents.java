@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads events from the log file of a node in another process. Roles and truncations get their records back, and other
- * lines become notes. This is the only code that depends on the wording of log lines.
+ * Parses timeline events from the log file of a node in another process. Role changes and truncations become typed
+ * events, and other lines become free-text notes. This is the only code that depends on the wording of log messages.
  */
 public final class LogFileEvents {
 

@@ -6,8 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parties that open connections: the nodes, by number from 1, and the clients in two halves. A proxy recognizes a
- * node by the client id in its first request.
+ * Numbers the sources of proxied connections (parties), so that faults can target them. Each node is a party, numbered
+ * from 1, and the clients are split into two more parties. The proxy identifies a node by the client id in its first
+ * request.
  *
  * @param nodes the number of nodes
  */

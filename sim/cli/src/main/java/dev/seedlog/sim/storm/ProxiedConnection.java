@@ -8,7 +8,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** A proxied connection. The connection to the node is opened when the party is known. */
+/**
+ * A connection through the fault injection proxy. The upstream connection to the node is opened once the sender has
+ * been identified.
+ */
 final class ProxiedConnection {
 
     private final Parties parties;

@@ -23,8 +23,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proxies in front of all nodes. They delay, block, cut and reset connections, on a single thread. Commands from
- * other threads take effect soon and in order.
+ * The fault injection proxy in front of all nodes. Delays, blocks, cuts and resets connections on a single thread.
+ * Commands from other threads are applied asynchronously, in order.
  */
 final class Proxy implements Closeable {
 

@@ -1,7 +1,7 @@
 package dev.seedlog.sim.storm;
 
 /**
- * The state of connections from a party to a node.
+ * How the proxy forwards connections from one source (a node or a set of clients) to a node.
  *
  * @param requests whether bytes to the node are passed on
  * @param responses whether bytes from the node are passed on

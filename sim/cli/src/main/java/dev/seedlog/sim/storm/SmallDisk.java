@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A small file system in memory, which can be filled without affecting others. */
+/** A small in-memory file system that can be filled up without affecting other file systems. */
 final class SmallDisk implements Closeable {
 
     private static final int MEBIBYTE = 1 << 20;

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Injects the faults of a plan into a cluster. A fault that is impossible because of another one is skipped. */
+/**
+ * Injects planned faults into a real cluster of local processes. A fault is skipped if another fault makes it
+ * impossible.
+ */
 public final class Storm implements FaultInjector {
 
     private static final long LOOK_NANOS = 20_000_000;

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of local processes behind proxies. Faults of processes are injected by a separate thread in order, because
- * they may take a while. {@link #nextEvent} returns what has happened to the processes.
+ * A cluster of local processes behind proxies. Process faults are injected in order on a separate thread, because they
+ * may take a while. {@link #nextEvent} returns what has happened to the processes.
  */
 public final class StormCluster implements Closeable {
 

@@ -1,10 +1,10 @@
 package dev.seedlog.sim.storm;
 
-/** The faults of real clusters. Their names are those of the simulator where possible. */
+/** The kinds of faults that can be injected into a real cluster. The names match the simulator's where possible. */
 public enum StormFault {
     /** A node is killed and started again later. */
     KILL("kill", 5),
-    /** All nodes are killed at once and started again later. */
+    /** All nodes are killed simultaneously and started again later. */
     KILL_ALL("kill-all", 1),
     /** A node is shut down and started again later. */
     CLEAN_RESTART("clean-restart", 2),

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The active faults of each link; there may be several. */
+/** Tracks the active faults on each network link. A link can have several faults at the same time. */
 final class StormLinks {
 
     /**
-     * A fault of some links.
+     * A fault that applies to a set of links.
      *
      * @param node the node at one end
      * @param parties the parties at the other end

@@ -1,6 +1,6 @@
 package dev.seedlog.sim.storm;
 
-/** The state of a node during a storm. */
+/** The state of a real node during a {@code storm} fault injection run. */
 final class StormNode {
 
     private final int id;

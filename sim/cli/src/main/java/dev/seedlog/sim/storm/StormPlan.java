@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The faults and configurations of a storm, which only depend on the seed. The result does not, because processes,
- * disks and sockets are real.
+ * The faults and node settings for a {@code storm} run, which injects faults into a real cluster. The plan is
+ * determined by the seed, but the outcome is not, because processes, disks and sockets are real.
  *
  * @param faults the faults in the order of their times
  * @param settings the configurations of all nodes
@@ -29,7 +29,7 @@ public record StormPlan(List<PlannedFault> faults, Map<String, String> settings)
     }
 
     /**
-     * Draws a plan.
+     * Generates a plan.
      *
      * @param nanos the duration of the workload; no fault starts later
      * @param kinds the kinds of faults; may be empty

@@ -8,7 +8,7 @@ import java.util.PriorityQueue;
 /** A queue of timed actions on a shard. */
 final class TimedActions {
 
-    /** An action. Those of the same time run in the order in which they were added. */
+    /** A scheduled action. Actions scheduled for the same time run in the order in which they were added. */
     private record Entry(long atNanos, long number, Runnable what) implements Comparable<Entry> {
         @Override
         public int compareTo(Entry other) {

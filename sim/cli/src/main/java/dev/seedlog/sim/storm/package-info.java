@@ -2,8 +2,8 @@
  * Injects faults into a real cluster of local processes: signals, a full disk, and proxies that delay, block and reset
  * connections.
  *
- * <p>Each port of each node has a proxy, for other nodes and clients. It recognizes the sender by the first request, so
- * it can partition two nodes. After the faults, the cluster must recover in bounded time.
+ * <p>Clients and other nodes reach every node port through a proxy. The proxy identifies the sender by the first
+ * request, so it can partition two nodes. After the faults, the cluster must recover in bounded time.
  */
 @NullMarked
 package dev.seedlog.sim.storm;

@@ -6,7 +6,7 @@ import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.wire.Api;
 import java.util.List;
 
-/** An operation that the guest tries with and without permission. */
+/** An operation that the ACL test user (the guest) attempts both with and without permission. */
 public enum GuestOperation {
     /** Appends a record. */
     PRODUCE(Api.PRODUCE, WorkloadAcls.guest(AclOperation.WRITE, ResourceType.TOPIC)),

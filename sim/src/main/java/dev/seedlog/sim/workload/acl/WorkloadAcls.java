@@ -9,7 +9,7 @@ import dev.seedlog.metadata.AclResource;
 import dev.seedlog.metadata.ResourceType;
 import java.util.List;
 
-/** The ACLs of the workloads. The guest's topic and group have the same name. */
+/** Builds the ACLs that workloads use. The topic and the group of the ACL test user (the guest) have the same name. */
 public final class WorkloadAcls {
 
     private WorkloadAcls() {

@@ -1,4 +1,7 @@
-/** The user whose permissions change during a run, its operations, and the ACLs that allow them. */
+/**
+ * Defines the ACL test user, whose permissions change during a run, along with the operations that the user attempts
+ * and the ACLs that allow them.
+ */
 @NullMarked
 package dev.seedlog.sim.workload.acl;
 

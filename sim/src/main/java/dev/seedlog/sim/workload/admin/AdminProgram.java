@@ -14,7 +14,7 @@ import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An administrator that runs random actions. At the end, it creates all topics that are missing. */
+/** An admin client that performs random actions. When the workload ends, it creates any topics that are missing. */
 public final class AdminProgram implements NodeProgram {
 
     private final Workload workload;
@@ -38,7 +38,7 @@ public final class AdminProgram implements NodeProgram {
         return shard;
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ActingShard<AdminAction> {
 
         @LateInit

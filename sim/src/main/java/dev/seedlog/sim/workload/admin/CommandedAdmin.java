@@ -15,7 +15,7 @@ import dev.seedlog.sim.workload.client.Workload;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** An admin client that is controlled from outside, for scenarios. */
+/** An admin client that sends requests on behalf of a test scenario. */
 public final class CommandedAdmin implements NodeProgram {
 
     private static final long LOOK_NANOS = 2_000_000;
@@ -23,7 +23,7 @@ public final class CommandedAdmin implements NodeProgram {
 
     private final Workload workload;
     private final ClientSettings client;
-    /** The calls that were not sent yet. They are sent in the client's own turns. */
+    /** The calls that were not sent yet. They are sent from the client's own event loop. */
     private final Deque<Order<?>> orders = new ArrayDeque<>();
 
     private record Order<T>(AdminCall<T> call, AdminListener<T> listener) {
@@ -48,7 +48,7 @@ public final class CommandedAdmin implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private final class Shard extends ClientShard {
 
         private final Timer look;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The actions of an administrator on groups. */
+/** The group operations that the workload's admin client performs. */
 final class GroupActions {
 
     private final Workload workload;

@@ -17,7 +17,9 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The actions of an administrator on records, except in topics that are deleted and created again. */
+/**
+ * The record operations that the workload's admin client performs. Topics that are deleted and re-created are excluded.
+ */
 final class RecordActions {
 
     private static final int PERMILLE = 1000;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Configures the share groups of a workload and creates its topics, with retries. */
 public final class SetupProgram implements NodeProgram {
 
-    /** The name of this client's machine. */
+    /** The name of this client's host. */
     public static final String NAME = "setup";
 
     private static final long RETRY_NANOS = 200_000_000;
@@ -53,7 +53,7 @@ public final class SetupProgram implements NodeProgram {
         return new Shard(workload, settings, env, control);
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ClientShard {
 
         private final TreeSet<String> missing = new TreeSet<>();

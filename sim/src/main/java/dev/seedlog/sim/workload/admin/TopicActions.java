@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The actions of an administrator on topics and their configurations. */
+/** The topic and topic configuration operations that the workload's admin client performs. */
 final class TopicActions {
 
     private static final int MAX_PARTITIONS = 8;

@@ -71,7 +71,7 @@ public final class TopicUserProgram implements NodeProgram {
         }
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ClientShard implements AdminListener<Void> {
 
         private final RandomSource random;

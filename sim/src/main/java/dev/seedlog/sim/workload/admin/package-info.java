@@ -1,4 +1,4 @@
-/** Clients that create and administrate topics, their records and groups. Begin with {@code AdminProgram}. */
+/** Admin clients that create topics and manage topics, records and groups. Start with {@code AdminProgram}. */
 @NullMarked
 package dev.seedlog.sim.workload.admin;
 

@@ -12,7 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that runs random actions one after the other, and at the end a final one.
+ * The base class of clients that perform random actions one at a time, followed by a final action when the workload
+ * ends.
  *
  * @param <A> the type of actions
  */
@@ -41,17 +42,17 @@ public abstract class ActingShard<A> extends ClientShard {
         return random;
     }
 
-    /** The admin client, from the first turn on. */
+    /** The admin client, available from the first event loop iteration. */
     public AdminClient admin() {
         return requireNonNull(admin);
     }
 
-    /** Whether the first turn has begun, and no call is pending. */
+    /** Whether the event loop has started and no admin call is pending. */
     public boolean isAdminIdle() {
         return admin != null && admin.pending() == 0;
     }
 
-    /** Called in the first turn, when the admin client exists. */
+    /** Called in the first event loop iteration, after the admin client has been created. */
     protected abstract void prepare();
 
     protected abstract void act(A action);

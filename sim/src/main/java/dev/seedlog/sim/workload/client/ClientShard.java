@@ -13,7 +13,7 @@ import dev.seedlog.sim.workload.history.Recorder;
 import dev.seedlog.wire.Api;
 import org.jspecify.annotations.Nullable;
 
-/** The base of all clients: a program with one shard. */
+/** The base class of workload clients. Each client runs on a single event loop (shard). */
 public abstract class ClientShard implements ShardProgram {
 
     private static final short FIRST_FETCH_BY_EPOCH = 9;
@@ -69,7 +69,7 @@ public abstract class ClientShard implements ShardProgram {
         cluster = new ClusterClient(env, workload.bootstrap(), settings, channel -> {});
     }
 
-    /** Called in the first turn. */
+    /** Called in the first event loop iteration. */
     protected abstract void begin();
 
     /** Called when the program ends, to stop its timers. */
@@ -96,7 +96,7 @@ public abstract class ClientShard implements ShardProgram {
         control.stopped();
     }
 
-    /** The client, once this shard has begun. */
+    /** The client, once this shard has started. */
     private ClusterClient requireCluster() {
         return requireNonNull(cluster);
     }

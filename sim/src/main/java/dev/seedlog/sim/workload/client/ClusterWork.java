@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The results of the operators, and the final replicas of partitions. */
+/**
+ * Tracks what the simulated operators have done to the cluster, and the replica assignments expected at the end of the
+ * run.
+ */
 public final class ClusterWork {
 
     private static final int MANY_VOTERS = 3;
@@ -53,7 +56,7 @@ public final class ClusterWork {
         return requireNonNull(nodes);
     }
 
-    /** Whether the balancer may still move replicas, so that their final places cannot be chosen yet. */
+    /** Whether the balancer may still reassign replicas, in which case the final assignments cannot be chosen yet. */
     public boolean isBalancing() {
         return isBalancing;
     }

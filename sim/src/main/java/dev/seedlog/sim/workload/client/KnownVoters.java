@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The voters of the metadata quorum, and the one that has lost its disk. This is exact, because a single operator
- * changes the voters. If the result of a change is unknown, the voters are unknown for good. A voter may only lose its
- * disk if all others are certainly a majority.
+ * Tracks the metadata quorum's voters and which voter, if any, has lost its disk. The voter set is exact, because only
+ * one simulated operator changes it. Once a change has an unknown outcome, the voter set is treated as unknown for the
+ * rest of the run. A voter may lose its disk only if the other voters are known to form a majority.
  */
 public final class KnownVoters {
 
@@ -29,7 +29,7 @@ public final class KnownVoters {
         started = true;
     }
 
-    /** A change was requested. Until the response, it may or may not be in force. */
+    /** A change was requested. Until the response, it may or may not be in effect. */
     public void asked() {
         changes++;
     }

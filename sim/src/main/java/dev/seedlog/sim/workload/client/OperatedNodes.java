@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.client;
 
 import dev.seedlog.metadata.MetadataImage;
 
-/** The nodes of a simulated run, as an operator with access to their machines sees them. */
+/** Gives a simulated operator direct access to the nodes, like an operator with access to their hosts. */
 public interface OperatedNodes {
 
     /** The latest committed metadata. */

@@ -1,4 +1,4 @@
-/** The base classes of all clients, and the state that they share in a run. Begin with {@code ClientShard}. */
+/** Base classes for workload clients, and the state that clients share during a run. Start with {@code ClientShard}. */
 @NullMarked
 package dev.seedlog.sim.workload.client;
 

@@ -88,7 +88,7 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
         return shard;
     }
 
-    /** The only shard. After its member has left or crashed, it starts a new one. */
+    /** The client's event loop logic. Starts a new group member after the current member leaves or crashes. */
     private static final class Shard extends ClientShard implements GroupListener, FetchListener {
 
         private static final int PERMILLE = 1000;
@@ -311,7 +311,7 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
                 recorder().broken("group-rejected", Scope.of(Subject.group(plan.group().groupId())),
                         "a member of " + plan.group().groupId() + " is rejected with " + why);
             }
-            // Closed after this turn, because the connections are in use.
+            // Close after this event loop iteration, because the connections are still in use.
             death.startIn(0);
         }
 
@@ -371,7 +371,7 @@ public final class MemberProgram implements KillableProgram, ReadingProgram {
             recorder().corrupt(partition, position, what);
         }
 
-        /** The member, once this shard has begun. */
+        /** The member, once this shard has started. */
         private GroupConsumer requireMember() {
             return requireNonNull(member);
         }

@@ -40,7 +40,7 @@ public final class MemberRecorder {
         return polls;
     }
 
-    /** The member begins to join with the consumer protocol. */
+    /** The member starts joining with the consumer protocol. */
     public void joining(GroupGeneration generation) {
         OpValue member = membership(generation, List.of());
         polls.lane().invoke(F.GROUP_JOIN, member).ok(member);

@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Changes the subscription of one consumer, by names or by a regular expression.
+ * Randomly changes one consumer's subscription, using either topic names or a regular expression.
  *
- * <p>When the workload ends, the consumer subscribes to all its topics. So does a static member: as in Kafka, a classic
- * group does not rebalance when it returns, and may have missed new partitions or its new subscription.
+ * <p>When the workload ends, the consumer resubscribes to all topics in its plan. Static classic members do so even if
+ * their subscription never changes. As in Kafka, a classic group does not rebalance when a static member rejoins, so
+ * the group may have missed new partitions or the member's new subscription.
  */
 final class Subscriber {
 

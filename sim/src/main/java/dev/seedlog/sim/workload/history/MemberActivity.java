@@ -1,6 +1,6 @@
 package dev.seedlog.sim.workload.history;
 
-/** The events of members of groups that a run counts. */
+/** The kinds of group member activity that are counted in a run's statistics. */
 public enum MemberActivity {
     /** A member joins. */
     JOINED,

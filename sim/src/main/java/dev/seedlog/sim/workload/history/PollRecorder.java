@@ -26,7 +26,7 @@ public final class PollRecorder {
         return lane;
     }
 
-    /** It starts to read a partition or has moved in it. */
+    /** Records that the consumer has started reading a partition or has changed its position. */
     public void begins(int key) {
         ends(key);
         keys.add((long) key);
@@ -57,7 +57,7 @@ public final class PollRecorder {
     /**
      * Records OFFSET_OUT_OF_RANGE.
      *
-     * @param surelyLeads whether the broker certainly was the leader; a former one may lack records
+     * @param surelyLeads whether the broker certainly was the leader; a former leader may be missing records
      */
     public void outOfRange(int key, long position, boolean surelyLeads) {
         if (!surelyLeads) {

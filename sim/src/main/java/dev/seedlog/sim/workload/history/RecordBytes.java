@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Encodes a value in the bytes of a record: the number, then filler that depends on it, to detect corrupt bytes. */
+/**
+ * Encodes a number as a record value. The number is followed by padding derived from it, so that readers can detect
+ * corruption.
+ */
 public final class RecordBytes {
 
     /** The smallest record. */

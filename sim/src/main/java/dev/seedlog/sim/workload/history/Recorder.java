@@ -47,7 +47,7 @@ public final class Recorder {
     /** The number of a process grows by this much after an operation with an unknown outcome. */
     public static final int MAX_LANES = 10_000;
 
-    /** A partition of one topic. A topic that is created again has the same name, but another id. */
+    /** Identifies a partition by topic id as well as by name, because a re-created topic keeps its name. */
     private record Partition(Uuid topicId, TopicPartition name) {
     }
 
@@ -156,7 +156,7 @@ public final class Recorder {
         reads = observer;
     }
 
-    /** Reports each further entry to an observer. */
+    /** Reports each subsequent entry to an observer. */
     public void observeEntries(OpSink observer) {
         entries = observer;
     }
@@ -271,7 +271,7 @@ public final class Recorder {
         return beyondBudget;
     }
 
-    /** Records a fault. The prefix shows whether it happens, begins or ends. */
+    /** Records a fault. The prefix indicates whether the fault is instantaneous, starting or ending. */
     public void fault(String name, String prefix) {
         history.nemesis(F.of(prefix + name), OpValue.NIL);
     }
@@ -327,7 +327,7 @@ public final class Recorder {
         }
     }
 
-    /** Sets until when a partition may have damaged records on the disk, so that clients may read corrupt ones. */
+    /** Sets the time until which a partition may have corrupt records on disk, and clients may therefore read them. */
     public void damaged(TopicPartition partition, long untilNanos) {
         damagedUntilNanos.put(partition, untilNanos);
     }
@@ -337,7 +337,9 @@ public final class Recorder {
         damagedUntilNanos.merge(partition, untilNanos, Math::max);
     }
 
-    /** Records that a client has read corrupt data. This is a violation unless the partition may be damaged. */
+    /**
+     * Records that a client has read corrupt data. This is a violation unless a fault may have corrupted the partition.
+     */
     public void corrupt(TopicPartition partition, long position, String what) {
         if (damagedUntilNanos.getOrDefault(partition, Long.MIN_VALUE) < nowNanos.getAsLong()) {
             broken("corrupt", Scope.of(partition).at(position), partition + " at " + position + ": " + what);

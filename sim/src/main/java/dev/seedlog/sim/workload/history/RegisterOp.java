@@ -13,8 +13,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write or read of a topic configuration that serves as a register in the history: {@code max.message.bytes}, with
- * values above all batches.
+ * Records a read or write of a topic's {@code max.message.bytes} in the history, so that the setting can be checked as
+ * a linearizable register. The values written are larger than any batch.
  */
 public final class RegisterOp {
 

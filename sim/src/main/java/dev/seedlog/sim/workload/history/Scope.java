@@ -11,10 +11,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The things that a violation is about. They select the events that explain it.
+ * Identifies what a violation affects, such as a group or a partition. The scope determines which events the report
+ * shows.
  *
- * @param subjects at most one of each kind, in the order of the kinds. The story is that of the first one, and the
- *     others narrow it: a group, then one of its partitions
+ * @param subjects at most one subject of each kind, ordered by kind. The report shows the first subject's timeline,
+ *     narrowed by the other subjects: for example, a group and then one of its partitions
  * @param offset the first affected offset of the partition, or {@link Finding#NO_OFFSET}
  */
 public record Scope(List<Subject> subjects, long offset) {
@@ -46,7 +47,7 @@ public record Scope(List<Subject> subjects, long offset) {
         return new Scope(subjects, firstOffset);
     }
 
-    /** The subject of the story; all nodes for the whole cluster. */
+    /** The subject whose timeline is shown. For a cluster-wide scope, this is all nodes. */
     public Subject main() {
         return subjects.isEmpty() ? Subject.node("") : subjects.get(0);
     }

@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Records the profiles of share partitions, and the times in which their state may be loaded again. */
+/**
+ * Records each share partition's settings in the history, along with the periods in which its state may be reloaded.
+ */
 public final class ShareHistory {
 
     private final Recorder recorder;
@@ -25,7 +27,7 @@ public final class ShareHistory {
     private final Map<Integer, Invocation> reloads = new TreeMap<>();
     private @Nullable Predicate<Partition> mayBeStale;
 
-    /** A partition of one topic id. */
+    /** Identifies a partition by topic id as well as by name. */
     public record Partition(Uuid topicId, TopicPartition name) {
     }
 
@@ -88,7 +90,9 @@ public final class ShareHistory {
         refresh();
     }
 
-    /** Begins and ends the times in which brokers disagree on a leader. A late end only weakens the checks. */
+    /**
+     * Opens and closes the periods in which brokers disagree about a leader. Closing one late only weakens the checks.
+     */
     public void refresh() {
         partitions.forEach((key, partition) -> {
             if (mayBeStale != null && mayBeStale.test(partition)) {

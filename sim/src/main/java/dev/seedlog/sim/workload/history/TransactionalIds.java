@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The producers of each transactional id. A new producer fences all others with its id. */
+/** Tracks the producers that use each transactional id. A new producer fences all other producers with the same id. */
 public final class TransactionalIds {
 
-    /** A producer from its first request on. */
+    /** A producer instance, tracked from its first request. */
     public static final class Owner {
         private boolean hasSession;
         private boolean hasRival;

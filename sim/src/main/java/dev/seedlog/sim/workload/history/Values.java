@@ -1,6 +1,6 @@
 package dev.seedlog.sim.workload.history;
 
-/** Values that are unique in a run. They consist of a producer's number and a counter. */
+/** Builds record values that are unique within a run, by combining a producer number and a counter. */
 public final class Values {
 
     private static final int COUNTER_BITS = 40;

@@ -127,7 +127,7 @@ public final class WorkCounts {
         passwords++;
     }
 
-    /** Counts a login whose password was known to be right or wrong. */
+    /** Counts an authentication attempt whose password was known to be right or wrong. */
     public void loggedIn(boolean accepted) {
         logins += accepted ? 1 : 0;
         rejectedLogins += accepted ? 0 : 1;
@@ -138,12 +138,12 @@ public final class WorkCounts {
         return passwords;
     }
 
-    /** The number of successful logins. */
+    /** The number of successful authentication attempts. */
     public long logins() {
         return logins;
     }
 
-    /** The number of logins with a wrong password. */
+    /** The number of authentication attempts with a wrong password. */
     public long rejectedLogins() {
         return rejectedLogins;
     }

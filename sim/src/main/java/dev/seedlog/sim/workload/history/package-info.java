@@ -1,4 +1,4 @@
-/** Records the operations of all clients as one history. Begin with {@code Recorder}. */
+/** Records the operations of all clients as one history. Start with {@code Recorder}. */
 @NullMarked
 package dev.seedlog.sim.workload.history;
 

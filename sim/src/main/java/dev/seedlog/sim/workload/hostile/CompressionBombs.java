@@ -9,7 +9,10 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.ListOffsetsRequest;
 import java.util.List;
 
-/** Pipelines batches that are a thousand times larger when decompressed, and small ones, and searches a timestamp. */
+/**
+ * Sends a pipelined mix of small batches and batches that expand a thousandfold when decompressed, then looks up an
+ * offset by timestamp.
+ */
 final class CompressionBombs implements HostileAction {
     private static final int BATCHES = 4;
     private static final int VALUE_BYTES = 200_000;

@@ -5,8 +5,8 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 /**
- * Creates large groups or transactional ids until their budget rejects the hostile user. The other clients of the run
- * must make progress all the same.
+ * Creates large groups or transactional ids until the coordinator's memory budget rejects the hostile user's requests.
+ * The other clients must still be able to make progress.
  */
 final class CoordinatorFlood implements HostileAction {
     private static final int REQUESTS = 30;

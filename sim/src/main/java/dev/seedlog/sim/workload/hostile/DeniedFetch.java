@@ -3,7 +3,10 @@ package dev.seedlog.sim.workload.hostile;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.message.FetchRequest;
 
-/** Fetches the denied topic in any version, as a consumer or with the replica id of a broker or a debugging tool. */
+/**
+ * Tries to fetch a topic that the hostile user is not authorized to read. Uses any Fetch version, and poses as a
+ * consumer, a broker or a debugging tool.
+ */
 final class DeniedFetch implements HostileAction {
 
     private static final short FIRST_VERSION_WITH_REPLICA_STATE = 15;

@@ -12,8 +12,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Sends requests of any API and version that the broker advertises, with valid or extreme content. Each follows the
- * requests that it depends on, so that it reaches a member of a group, an open transaction or a token.
+ * Fuzzes the APIs and versions that the broker advertises, using valid or extreme field values. Prerequisite requests
+ * are sent first, so that the fuzzed request reaches an existing group member, open transaction or delegation token.
  */
 final class ExtremeRequests implements HostileAction {
 
@@ -33,7 +33,7 @@ final class ExtremeRequests implements HostileAction {
         });
     }
 
-    /** The requests of one connection. The last one is pipelined twice, with different content. */
+    /** The sequence of requests on one connection. The last request is pipelined twice, with different content. */
     private static final class Conversation {
         private final HostileClient client;
         private final HostileConnection connection;
@@ -57,7 +57,7 @@ final class ExtremeRequests implements HostileAction {
             }
         }
 
-        /** Waits for the login, before which only small requests can be queued. */
+        /** Waits for authentication, before which only small requests can be queued. */
         private void start() {
             connection.whenReady(this::sendNext);
         }

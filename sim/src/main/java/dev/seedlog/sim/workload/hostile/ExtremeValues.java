@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of one request in which a few values are extreme: the limits of numbers, empty, null, repeated or very
- * long. The other values stay valid, so that the request passes the first checks.
+ * Supplies the field values for one fuzzed request. A few values are extreme: at a numeric limit, empty, null,
+ * duplicated or very long. The other values are valid, so that the request passes initial validation.
  */
 public final class ExtremeValues implements RequestGenerator.Values {
 
@@ -86,7 +86,7 @@ public final class ExtremeValues implements RequestGenerator.Values {
         return oneOf(-max - 1, -2L, -1L, 0L, 1L, 2L, (long) random.nextInt(33), max - 1, max);
     }
 
-    /** A long text begins like the valid one, so that ACLs with a prefix allow it. */
+    /** A long string starts with the valid value, so that prefixed ACLs still allow it. */
     private @Nullable String text(String known) {
         if (random.nextInt(2) == 0 && largeValues-- > 0) {
             String start = known.length() < MAX_ELEMENTS ? known : "";

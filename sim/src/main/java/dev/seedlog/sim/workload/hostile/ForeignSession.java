@@ -6,7 +6,10 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FetchResponse;
 
-/** Continues the fetch session in which a super user reads the denied topic. It must not exist for the hostile user. */
+/**
+ * Tries to hijack a super user's fetch session for a topic that the hostile user may not read. The broker must behave
+ * as if the session did not exist.
+ */
 final class ForeignSession implements HostileAction {
 
     @Override

@@ -14,7 +14,7 @@ import dev.seedlog.wire.message.CreatePartitionsResponse;
 import dev.seedlog.wire.message.ProduceResponse;
 import java.util.List;
 
-/** Tries to write to an internal topic, and to add partitions to it, with all permissions. */
+/** Tries to produce to an internal topic and to add partitions to it as a super user. The broker must reject both. */
 final class ForgedRecords implements HostileAction {
 
     /** The last version that names topics. */

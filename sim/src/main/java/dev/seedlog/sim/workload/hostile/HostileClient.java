@@ -14,7 +14,7 @@ import dev.seedlog.wire.sasl.SaslCredentials;
 import dev.seedlog.wire.sasl.SaslNetwork;
 import java.util.List;
 
-/** The means of a {@link HostileAction}: connections to a broker, topics, randomness and time. */
+/** The context in which a {@link HostileAction} runs. Provides broker connections, test topics, randomness and time. */
 final class HostileClient {
 
     private final ShardEnv env;
@@ -38,19 +38,19 @@ final class HostileClient {
         return leader != null;
     }
 
-    /** Opens a connection that logs in as the hostile user. */
+    /** Opens a connection that authenticates as the hostile user. */
     HostileConnection connect() {
         return connectAs(HostileUser.NAME);
     }
 
-    /** Opens a connection that logs in as one of the users in {@link HostileUser}. */
+    /** Opens a connection that authenticates as one of the users in {@link HostileUser}. */
     HostileConnection connectAs(String name) {
         ShardEnv user = SaslNetwork.of(env,
                 new SaslCredentials(SaslMechanism.PLAIN, name, HostileUser.PASSWORD, random));
         return new HostileConnection(user, new HostPort(broker.host(), GuestUser.PORT), workload.recorder(), false);
     }
 
-    /** Opens a connection to the listener that requires a login, and does not log in. */
+    /** Opens a connection to the listener that requires authentication, but does not authenticate. */
     HostileConnection connectWithoutLogin() {
         return new HostileConnection(env, new HostPort(broker.host(), GuestUser.PORT), workload.recorder(), false);
     }
@@ -85,7 +85,7 @@ final class HostileClient {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** Draws a version of an API, not below {@code minVersion}. */
+    /** Picks a random version of an API, not below {@code minVersion}. */
     short version(Api api, int minVersion) {
         int min = Math.max(minVersion, api.lowestVersion());
         return (short) (min + random.nextInt(api.highestVersion() - min + 1));

@@ -29,8 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that sends any requests or bytes without waiting for responses. It searches all received bytes for the
- * content of the denied topic, and closes itself after its lifetime.
+ * A connection that sends arbitrary requests or bytes without waiting for responses. Scans all received bytes for data
+ * leaked from the topic that the hostile user may not read. Closes itself when its lifetime expires.
  */
 final class HostileConnection {
 
@@ -109,7 +109,7 @@ final class HostileConnection {
         return connection.trySend(new Outbound().add(new UnsafeBuffer(bytes), offset, lengthBytes));
     }
 
-    /** Sets the step that runs when the connection is established and its login, if any, has succeeded. */
+    /** Sets the step that runs when the connection is established and authentication, if any, has succeeded. */
     void whenReady(Runnable step) {
         onReady = step;
     }
@@ -119,7 +119,7 @@ final class HostileConnection {
         onClosed = step;
     }
 
-    /** Stops reading responses. Before the connection is ready, this stalls its login. */
+    /** Stops reading responses. Before the connection is ready, this stalls authentication. */
     void pauseReads() {
         connection.pauseReads();
     }

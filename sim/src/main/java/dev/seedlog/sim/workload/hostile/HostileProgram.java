@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The hostile client of a run. It starts a random action about once a second, until the faults end. */
+/**
+ * A deliberately misbehaving client. Starts a random hostile action about once a second, until fault injection ends.
+ */
 public final class HostileProgram implements NodeProgram {
 
     private static final int MAX_PAUSE_MS = 2_000;
@@ -55,7 +57,7 @@ public final class HostileProgram implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private final class Shard implements ShardProgram {
 
         private final ShardEnv env;

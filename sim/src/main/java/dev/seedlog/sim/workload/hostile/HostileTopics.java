@@ -35,8 +35,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two topics of the hostile client, which a super user creates. The hostile user may read and write {@link
- * #ALLOWED}, and use groups and transactional ids that begin with its name. It has no permission on {@link #DENIED}.
+ * The hostile client's two test topics, which a super user creates. The hostile user may read and write
+ * {@link #ALLOWED}, and may use groups and transactional ids that are prefixed with the user name. The hostile user has
+ * no permissions on {@link #DENIED}.
  */
 final class HostileTopics {
 

@@ -1,6 +1,9 @@
 package dev.seedlog.sim.workload.hostile;
 
-/** The user of the hostile client. Brokers with an authorizer know its password. */
+/**
+ * The user as which the hostile client authenticates. Brokers that have an authorizer are configured with this user's
+ * password.
+ */
 public final class HostileUser {
 
     /** The name of the user and of its client, and the prefix of the resources that it may use. */

@@ -1,9 +1,12 @@
 package dev.seedlog.sim.workload.hostile;
 
-/** Opens more connections than the listener of users admits, and sends nothing. Users must still be able to log in. */
+/**
+ * Opens more connections than the authenticated listener allows, and sends nothing on them. Other users must still be
+ * able to authenticate.
+ */
 public final class IdleConnections implements HostileAction {
 
-    /** The limit of the listener. The users who log in need fewer. */
+    /** The listener's connection limit. Users that authenticate need fewer connections than this. */
     public static final int MAX_CONNECTIONS = 64;
 
     @Override

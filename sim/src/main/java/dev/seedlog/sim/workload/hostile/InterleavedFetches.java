@@ -8,8 +8,9 @@ import dev.seedlog.wire.message.FetchResponse;
 import java.util.List;
 
 /**
- * Sends several requests of one fetch session without waiting for their responses, on two connections. They add and
- * remove the denied topic while earlier ones wait, and records arrive in both topics.
+ * Pipelines requests for one fetch session over two connections. The requests add and remove an unauthorized topic
+ * while earlier fetches are still waiting, and while records are produced to both the authorized and the unauthorized
+ * topic.
  */
 final class InterleavedFetches implements HostileAction {
 

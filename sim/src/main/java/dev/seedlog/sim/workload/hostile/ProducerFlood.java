@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Sends abort markers and batches of more producer ids than a broker may keep (KIP-936), once in a run. Other clients
- * meet the limit too, until the flooded topic is deleted a few seconds later.
+ * Once per run, sends abort markers and batches with more producer ids than a broker is allowed to track (KIP-936). The
+ * limit also affects other clients until the flooded topic is deleted a few seconds later.
  */
 final class ProducerFlood implements HostileAction {
 

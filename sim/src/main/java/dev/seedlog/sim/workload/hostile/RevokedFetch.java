@@ -21,11 +21,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a fetch wait while its user loses READ. A record that is appended after the broker has removed the ACL must not
- * be in the response.
+ * Revokes a user's READ permission while the user's fetch is waiting for data. The response must not contain a record
+ * that was appended after the broker removed the ACL.
  *
- * <p>The super user has one connection, so one process responds to it. It reads the ACLs before the append and after
- * the fetch, because a repeated CreateAcls may take effect late.
+ * <p>The super user sends all requests over one connection, so the same broker process handles them. The super user
+ * reads the ACLs before the append and again after the fetch, because a retried CreateAcls request may take effect
+ * late.
  */
 final class RevokedFetch implements HostileAction {
 

@@ -2,7 +2,9 @@ package dev.seedlog.sim.workload.hostile;
 
 import java.nio.ByteBuffer;
 
-/** Begins large frames on several connections, with or without a login, and never completes them. */
+/**
+ * Starts sending large frames on several connections, with or without authenticating, and never completes the frames.
+ */
 final class StalledFrames implements HostileAction {
 
     private static final int MAX_CONNECTIONS = 16;

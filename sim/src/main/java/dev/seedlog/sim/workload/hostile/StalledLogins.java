@@ -7,7 +7,7 @@ import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 import java.nio.charset.StandardCharsets;
 
-/** Begins SCRAM logins with a long nonce, which the broker must keep, and never completes them. */
+/** Starts SCRAM authentication exchanges with a long nonce, which the broker must retain, and never completes them. */
 final class StalledLogins implements HostileAction {
 
     private static final int MAX_CONNECTIONS = 12;

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Tries to make the cluster keep more than its budgets: delegation tokens, a group member, or the partitions of a
- * topic. {@link CoordinatorFlood} fills the budgets that other clients need.
+ * Tries to exceed the cluster's limits on stored state, using delegation tokens, a group member, or a topic's
+ * partitions. {@link CoordinatorFlood} targets the budgets that other clients depend on.
  */
 public final class StateFlood implements HostileAction {
     private static final int OWNER_TOKEN_BYTES = 64 * 1024;

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content with which a request of a client succeeds: an existing topic, and the ids from earlier responses. A value
- * belongs to a field's name, either everywhere or in one API or structure ({@code FindCoordinator.key}).
+ * Supplies field values that make a request succeed, such as an existing topic and ids from earlier responses. Values
+ * are looked up by field name, optionally qualified by an API or structure ({@code FindCoordinator.key}).
  */
 public final class ValidValues implements RequestGenerator.Values {
 

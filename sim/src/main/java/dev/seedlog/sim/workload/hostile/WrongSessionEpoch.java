@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Repeats or skips an epoch of its own fetch session. The broker must reject that, because the client may have missed
- * an incremental response (KIP-227).
+ * Repeats or skips an epoch in the hostile client's own fetch session. The broker must reject the request, because the
+ * client may have missed an incremental response (KIP-227).
  */
 final class WrongSessionEpoch implements HostileAction {
 

@@ -1,9 +1,9 @@
 /**
- * A client that is not polite: it has few permissions, and sends what no client library would. Begin with {@link
- * dev.seedlog.sim.workload.hostile.HostileProgram}, which lists the kinds of actions.
+ * A deliberately misbehaving client that has few permissions and sends requests that no client library would send.
+ * Start with {@link dev.seedlog.sim.workload.hostile.HostileProgram}, which lists the hostile actions.
  *
- * <p>Each of its connections checks that no byte of a denied topic arrives. The checks of every run notice if a node
- * stops or other clients make no progress.
+ * <p>Each hostile connection checks that it never receives data from an unauthorized topic. The checks that apply to
+ * every run detect if a node crashes or other clients stop making progress.
  */
 @NullMarked
 package dev.seedlog.sim.workload.hostile;

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator that decommissions, adds and restarts brokers, and gives the balancer random goals and limits. A
- * decommissioned broker joins as a new, empty one when it is restarted.
+ * A simulated operator that decommissions, adds and restarts brokers, and gives the balancer random goals and limits.
+ * When a decommissioned broker is restarted, it joins as a new, empty broker.
  *
- * <p>At the end, the operator ends all maintenance, adds the missing brokers and waits until the balancer is at rest.
- * It withdraws only the decommissions that the remaining brokers make impossible.
+ * <p>When the workload ends, the operator takes all brokers out of maintenance, adds the missing brokers, and waits
+ * until the balancer is idle. A decommission is cancelled only if it cannot complete with the remaining brokers.
  */
 public final class BalancerProgram implements NodeProgram {
 
-    /** The name of this client's machine. */
+    /** The name of this client's host. */
     public static final String NAME = "balancer-operator";
 
     /** A broker forwards a request to the balancer for up to 30 s. */
@@ -72,7 +72,7 @@ public final class BalancerProgram implements NodeProgram {
         }
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ActingShard<Action> {
         private final ClusterPlan.Shape shape;
         private final StrayRequests strays = new StrayRequests(STRAY_NANOS);

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The actions of an operator that remove, add and restart brokers. */
+/** Simulated operator actions that remove, add and restart brokers. */
 final class BrokerActions {
 
     /** A restarted broker gets this long to register, before it counts as missing again. */
@@ -83,7 +83,7 @@ final class BrokerActions {
         }
     }
 
-    /** Begins or ends the maintenance of a broker. Several may be in maintenance, or all. */
+    /** Toggles a broker's maintenance mode. Several or even all brokers may be in maintenance at the same time. */
     void switchMaintenance(int id) {
         submit(balancer().isInMaintenance(id) ? BalancerAction.END_MAINTENANCE : BalancerAction.BEGIN_MAINTENANCE, id);
     }
@@ -101,7 +101,10 @@ final class BrokerActions {
                 }, (error, certain) -> {}));
     }
 
-    /** Ends all maintenance, cancels decommissions that leave too few brokers, and forces those of a last rack. */
+    /**
+     * Ends all maintenance, cancels decommissions that leave too few brokers, and forces decommissions that remove the
+     * last broker in a rack.
+     */
     void removeObstacles() {
         MetadataImage image = nodes.metadata();
         BalancerImage state = balancer();

@@ -15,7 +15,10 @@ import dev.seedlog.sim.workload.plan.TopicPlan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An operator that runs random actions. At the end, it reassigns all partitions once more. */
+/**
+ * A simulated operator that makes random cluster changes. When the workload ends, it reassigns all partitions one last
+ * time.
+ */
 public final class ClusterProgram implements NodeProgram {
 
     /** The time after which an outstanding request can no longer take effect. */
@@ -43,7 +46,7 @@ public final class ClusterProgram implements NodeProgram {
         return shard;
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ActingShard<ClusterAction> {
 
         private final ClusterPlan plan;

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A client that moves replicas of leaders between the log directories of their brokers, and now and then cordons
- * one (KIP-1066). Producers and consumers must not notice it.
+ * A client that moves leader replicas between a broker's log directories, and occasionally cordons a directory
+ * (KIP-1066). Producers and consumers must not be affected.
  */
 public final class DirectoryMover implements NodeProgram {
 
@@ -47,7 +47,9 @@ public final class DirectoryMover implements NodeProgram {
         return new Shard(workload, client, env, control, directories);
     }
 
-    /** The only shard; an action is the directory to which something is moved. */
+    /**
+     * The client's event loop logic. Each action is represented by the destination directory of a log directory move.
+     */
     private static final class Shard extends ActingShard<String> {
 
         private final String first;
@@ -99,7 +101,7 @@ public final class DirectoryMover implements NodeProgram {
 
         @Override
         protected void finish() {
-            // Moves in progress complete without the client.
+            // Log directory moves in progress complete without the client.
         }
     }
 }

@@ -16,7 +16,10 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Feature updates by the only operator that changes features, so a lower bound of the metadata.version is known. */
+/**
+ * Simulated operator actions that update feature levels. No other client changes features, so the operator knows a
+ * lower bound for metadata.version.
+ */
 final class FeatureActions {
 
     private static final int MAX_LEVELS_BACK = 3;

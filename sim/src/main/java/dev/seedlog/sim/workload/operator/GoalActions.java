@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The requests of an operator to the balancer, and the changes of its settings. */
+/** Simulated operator actions that send requests to the balancer and change the balancer's settings. */
 final class GoalActions {
 
     private static final String AUTOMATIC = BrokerConfigKeys.SEEDLOG_BALANCER_AUTO_ENABLE.name();
@@ -74,7 +74,7 @@ final class GoalActions {
         });
     }
 
-    /** Sets limits with which all moves end soon. */
+    /** Sets limits with which all reassignments end soon. */
     void raiseLimits() {
         if (!hasRaisedLimits()) {
             alter(finalLimits);

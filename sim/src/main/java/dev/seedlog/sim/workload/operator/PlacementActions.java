@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The actions of an operator on replicas and leaders. */
+/** Simulated operator actions that reassign replicas and elect leaders. */
 final class PlacementActions {
 
     private static final int MAX_REPLICAS = 4;
@@ -61,7 +61,7 @@ final class PlacementActions {
                 gone(partition, ErrorCode.INVALID_REPLICA_ASSIGNMENT), done -> then.run()));
     }
 
-    /** Starts a reassignment and cancels it at once, because most end quickly. */
+    /** Starts a reassignment and cancels it immediately, because most reassignments finish quickly. */
     void cancel(TopicPartition partition) {
         reassign(partition, () -> cancelNow(partition));
     }

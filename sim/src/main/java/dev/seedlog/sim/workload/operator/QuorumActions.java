@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The actions of an operator on the voters of the quorum. */
+/** Simulated operator actions that change the metadata quorum's voters. */
 final class QuorumActions {
 
     private static final String LISTENER = "CONTROLLER";

@@ -1,8 +1,9 @@
 package dev.seedlog.sim.workload.operator;
 
 /**
- * Tracks whether earlier requests may still take effect. A client without a response retries, perhaps at another
- * broker. After the response, the first broker may still forward the request to the controller.
+ * Tracks whether earlier admin requests may still take effect. A client that gets no response retries, possibly through
+ * another broker. Even after the retry has completed, the first broker may still forward the original request to the
+ * controller.
  */
 final class StrayRequests {
 
@@ -20,7 +21,7 @@ final class StrayRequests {
     }
 
     /**
-     * Whether no request can take effect anymore. Call it repeatedly while no further requests are sent.
+     * Whether no request can take effect anymore. Call it repeatedly while no new requests are sent.
      *
      * @param pending the number of pending requests
      */

@@ -1,5 +1,5 @@
 /**
- * Clients that change the cluster: reassignments, elections, features and voters. Begin with {@code ClusterProgram}.
+ * Clients that change the cluster: reassignments, elections, features and voters. Start with {@code ClusterProgram}.
  */
 @NullMarked
 package dev.seedlog.sim.workload.operator;

@@ -38,8 +38,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that reads every partition of every topic once, from its start to its end. The last auditor also reads the
- * registers and looks up offsets.
+ * The auditor, a client that reads every partition of every topic once, from its start to its end. The final auditor of
+ * a run also reads the topic settings that are checked as linearizable registers, and tests offset lookups.
  */
 public final class AuditorProgram implements NodeProgram {
 
@@ -109,7 +109,7 @@ public final class AuditorProgram implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. It requests the offsets of each partition, and then reads up to the end offset. */
+    /** The client's event loop logic. Requests the offsets of each partition, and then reads up to the end offset. */
     private final class Shard extends ClientShard implements FetchListener {
 
         private final PollBuffer response = new PollBuffer(recorder());

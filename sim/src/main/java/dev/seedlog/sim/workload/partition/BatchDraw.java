@@ -12,14 +12,14 @@ import dev.seedlog.sim.workload.plan.ProducerPlan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the batches and the pauses of a producer. */
+/** Generates a producer's random batches and the pauses between them. */
 public record BatchDraw(Workload workload, ProducerPlan plan, RandomSource random) {
 
     /** One batch in this many consists of tombstones, if the topic is compacted. */
     private static final int TOMBSTONES_ONE_IN = 8;
     private static final int KEYS = 12;
 
-    /** Draws a batch of consecutive {@link Values}, or of tombstones in their place. */
+    /** Generates a batch of consecutive {@link Values}, or of tombstones in their place. */
     public ProducerBatch batch(TopicPartition partition, long firstValue, long timestampMs) {
         Compression compression = plan.compressions().get(random.nextInt(plan.compressions().size()));
         int count = 1 + random.nextInt(plan.sizes().maxRecords());

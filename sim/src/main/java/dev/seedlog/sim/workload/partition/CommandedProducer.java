@@ -28,7 +28,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A producer that is controlled from outside, for scenarios. Each record is a batch of its own. */
+/** A producer that sends records on behalf of a test scenario. Each record is sent in its own batch. */
 public final class CommandedProducer implements NodeProgram {
 
     private static final long LOOK_NANOS = 2_000_000;
@@ -37,7 +37,7 @@ public final class CommandedProducer implements NodeProgram {
     private final Workload workload;
     private final ClientSettings client;
     private final ProducerSettings settings;
-    /** The records that were not sent yet. They are sent in the client's own turns. */
+    /** The records that were not sent yet. They are sent from the client's own event loop. */
     private final Deque<TopicPartition> orders = new ArrayDeque<>();
     private @Nullable TopicPartition steadyTo;
     private long steadyNanos;
@@ -101,7 +101,7 @@ public final class CommandedProducer implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private final class Shard extends ClientShard implements ProducerListener {
 
         private final Timer look;

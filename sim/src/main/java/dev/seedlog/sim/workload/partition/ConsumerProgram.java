@@ -90,7 +90,7 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
         return shard;
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ClientShard implements FetchListener {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
@@ -268,12 +268,12 @@ public final class ConsumerProgram implements KillableProgram, ReadingProgram {
             recorder().corrupt(partition, position, what);
         }
 
-        /** The fetcher, once this shard has begun. */
+        /** The fetcher, once this shard has started. */
         private Fetcher requireFetcher() {
             return requireNonNull(fetcher);
         }
 
-        /** The recorder of polls, once this shard has begun. */
+        /** The recorder of polls, once this shard has started. */
         private PollRecorder requirePolls() {
             return requireNonNull(polls);
         }

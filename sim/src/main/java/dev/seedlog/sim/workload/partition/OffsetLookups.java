@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up offsets by timestamp (ListOffsets) and by leader epoch (OffsetForLeaderEpoch), and compares the results with
- * the records that were read. There are no writes meanwhile, but retention and compaction may remove records. Then a
- * later offset is right, too.
+ * the records that were read. Nothing is produced during the lookups, but retention and compaction may remove records,
+ * in which case a later offset is also accepted.
  */
 final class OffsetLookups {
 

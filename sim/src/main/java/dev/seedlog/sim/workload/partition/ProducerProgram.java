@@ -51,7 +51,7 @@ public final class ProducerProgram implements KillableProgram {
         return shard;
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ClientShard {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
@@ -114,12 +114,12 @@ public final class ProducerProgram implements KillableProgram {
             return batch;
         }
 
-        /** The producer, once this shard has begun. */
+        /** The producer, once this shard has started. */
         private Producer requireProducer() {
             return requireNonNull(producer);
         }
 
-        /** The recorder of sends, once this shard has begun. */
+        /** The recorder of sends, once this shard has started. */
         private SendRecorder requireSends() {
             return requireNonNull(sends);
         }

@@ -96,7 +96,7 @@ final class SendRecorder implements ProducerListener {
         requireNonNull(open.remove(batch)).rejected(why);
     }
 
-    /** A batch and its operation, which begins with the first attempt. */
+    /** A batch and its history operation, which starts with the first send attempt. */
     private final class Sending {
         private final long firstCounter;
         private final int count;

@@ -3,7 +3,7 @@ package dev.seedlog.sim.workload.plan;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The actions of an administrator. */
+/** The actions that the workload's admin client can perform. */
 public enum AdminAction {
     /** Deletes a topic, or creates it again. */
     CHURN_TOPIC,

@@ -4,7 +4,7 @@ import dev.seedlog.client.ClientSettings;
 import java.util.List;
 
 /**
- * The plan of an administrator.
+ * Describes the behavior of an admin client in a workload.
  *
  * @param client its client settings
  * @param meanPauseNanos the mean time between two actions

@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.plan;
 
 import java.util.stream.Stream;
 
-/** The kinds of clients, as a plan's file names them. */
+/** The kinds of workload clients, as named in plan files. */
 public enum ClientKind {
     /** Sends batches. */
     PRODUCER(ProducerPlan.class),

@@ -3,14 +3,14 @@ package dev.seedlog.sim.workload.plan;
 import dev.seedlog.client.ClientSettings;
 import java.util.List;
 
-/** The plan of one client of a workload. */
+/** Describes the behavior of one client in a workload. */
 public sealed interface ClientPlan
         permits ProducerPlan, ConsumerPlan, MemberPlan, TransactionPlan, AdminPlan, ClusterPlan, WorkerPlan, QueuePlan {
 
     /** The settings of its connections. */
     ClientSettings client();
 
-    /** The name of the client and of its machine. */
+    /** The name of the client and of its host. */
     default String id() {
         return client().clientId();
     }

@@ -1,10 +1,10 @@
 package dev.seedlog.sim.workload.plan;
 
-/** The actions of an operator. */
+/** The cluster changes that a simulated operator can make. */
 public enum ClusterAction {
     /** Reassigns a partition, perhaps with another replication factor or during another reassignment. */
     REASSIGN,
-    /** Starts a reassignment and cancels it at once. */
+    /** Starts a reassignment and cancels it immediately. */
     CANCEL_REASSIGNMENT,
     /** Lists the reassignments. */
     LIST_REASSIGNMENTS,

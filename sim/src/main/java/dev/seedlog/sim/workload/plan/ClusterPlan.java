@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The plan of an operator.
+ * Describes the behavior of a simulated cluster operator.
  *
  * @param client its client settings
  * @param meanPauseNanos the mean time between two actions
- * @param actions the possible actions; a repeated one is drawn more often
+ * @param actions the possible actions; an action listed several times is chosen more often
  * @param shape the nodes
  * @param initialVersion the initial metadata version
  */
@@ -25,7 +25,7 @@ public record ClusterPlan(ClientSettings client, long meanPauseNanos, List<Clust
     /**
      * The nodes of the cluster.
      *
-     * @param brokers the brokers for replicas
+     * @param brokers the brokers to which replicas can be assigned
      * @param minReplicas the smallest replication factor, at least min.insync.replicas
      * @param replicas the replication factor at the end
      * @param controllers the addresses of possible voters; empty with static voters

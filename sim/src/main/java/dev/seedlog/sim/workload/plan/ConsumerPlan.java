@@ -5,13 +5,13 @@ import dev.seedlog.client.fetch.FetcherSettings;
 import java.util.List;
 
 /**
- * The plan of a consumer without a group.
+ * Describes the behavior of a consumer that is not in a group.
  *
  * @param client its client settings
  * @param settings its fetch settings
  * @param topics the topics
- * @param partitionPermille the probability of each partition, in thousandths
- * @param fromEarliest where it starts
+ * @param partitionPermille the probability that the consumer reads a given partition, in thousandths
+ * @param fromEarliest whether the consumer starts at the earliest offset
  * @param meanSeekNanos the mean time between seeks or changes of the assignment; 0 for none
  */
 public record ConsumerPlan(ClientSettings client, FetcherSettings settings, List<String> topics,

@@ -7,7 +7,7 @@ import dev.seedlog.client.group.GroupSettings;
 import java.util.List;
 
 /**
- * The plan of a group member.
+ * Describes the behavior of a consumer group member in a workload.
  *
  * @param client its client settings
  * @param settings its fetch settings

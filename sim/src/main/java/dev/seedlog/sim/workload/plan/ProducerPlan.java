@@ -6,7 +6,7 @@ import dev.seedlog.record.Compression;
 import java.util.List;
 
 /**
- * The plan of a producer.
+ * Describes the behavior of a producer in a workload.
  *
  * @param client its client settings
  * @param settings its producer settings

@@ -5,11 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The plan of the administrator of a share group. It reads the group's progress, and sometimes resets it.
+ * Describes the behavior of a share group's admin client, which reads the group's progress and sometimes resets it.
  *
  * @param client its client settings
- * @param configs the settings of the group, which exist before any topic
- * @param resetPercent the share of its actions that stop the workers, to change or delete offsets or the whole group
+ * @param configs the group configuration, which is set before any topic is created
+ * @param resetPercent the percentage of actions that stop the share consumers in order to alter offsets, delete offsets
+ *     or delete the group
  */
 public record QueuePlan(ClientSettings client, String groupId, Map<String, String> configs, int resetPercent)
         implements ClientPlan {

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The plan of a topic.
+ * Describes a topic in a workload.
  *
  * @param name its name
  * @param partitions the initial number of partitions
  * @param configs its configuration
- * @param kind the way in which it loses records
+ * @param kind how records may be removed from the topic
  * @param replicas the replication factor, or {@link #BY_DEFAULT}
  */
 public record TopicPlan(String name, int partitions, Map<String, String> configs, Kind kind,
@@ -19,7 +19,7 @@ public record TopicPlan(String name, int partitions, Map<String, String> configs
     /** Selects the default replication factor of the cluster. */
     public static final short BY_DEFAULT = -1;
 
-    /** The ways in which a topic loses records. */
+    /** The ways in which records may be removed from a topic. */
     public enum Kind {
         /** Its records are never removed. */
         KEPT,
@@ -74,7 +74,7 @@ public record TopicPlan(String name, int partitions, Map<String, String> configs
 
     /**
      * Whether a controller may respond that a partition is unknown. A former active controller that has not learned of
-     * its successor lacks partitions that were added since.
+     * its successor does not know about partitions that were added since.
      */
     public boolean mayBeUnknown(int partition) {
         return churned() || partition >= partitions;

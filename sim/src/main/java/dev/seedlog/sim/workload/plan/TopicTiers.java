@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Draws the settings of a topic for tiered storage. They are valid with each retention that a workload sets. */
+/**
+ * Generates a topic's tiered storage settings. The settings are valid with every retention value that a workload uses.
+ */
 public final class TopicTiers {
 
     private static final String ENABLE = "remote.storage.enable";
@@ -28,7 +30,7 @@ public final class TopicTiers {
                 limits == 1 ? AS_TOTAL : List.of("0", "1000", "1000").get(random.nextInt(3)));
     }
 
-    /** Tiering without further uploads. */
+    /** Settings that keep tiered storage enabled but stop new uploads. */
     public static Map<String, String> withoutUploads() {
         return enabled(true, AS_TOTAL, AS_TOTAL);
     }

@@ -8,7 +8,7 @@ import dev.seedlog.client.txn.ConsumeTransformProduce;
 import dev.seedlog.client.txn.TransactionSettings;
 import java.util.List;
 
-/** The plan of a client that works in transactions. Only such clients write to its topics. */
+/** Describes the behavior of a transactional client. Only transactional clients write to this client's topics. */
 public sealed interface TransactionPlan extends ClientPlan {
 
     /** The settings of its transactions. */
@@ -21,7 +21,7 @@ public sealed interface TransactionPlan extends ClientPlan {
      * @param sending the settings of batches
      * @param transaction the settings of transactions; several writers may share a transactional id
      * @param topic the topic that it writes to
-     * @param abortPercent the share of transactions that it aborts
+     * @param abortPercent the percentage of transactions that it aborts
      * @param meanPauseNanos the mean pause between transactions
      */
     record Writer(ClientSettings client, ProducerSettings sending, TransactionSettings transaction,

@@ -116,7 +116,7 @@ public record WorkloadPlan(List<TopicPlan> topics, List<ClientPlan> clients) {
         return new WorkloadPlan(topics.stream().filter(topic -> !topic.name().equals(name)).toList(), clients);
     }
 
-    /** This plan with topics that begin with one partition. */
+    /** Returns a copy in which every topic starts with one partition. */
     public WorkloadPlan withOnePartitionInEachTopic() {
         return new WorkloadPlan(topics.stream()
                 .map(topic -> new TopicPlan(topic.name(), 1, topic.configs(), topic.kind(), topic.replicas()))

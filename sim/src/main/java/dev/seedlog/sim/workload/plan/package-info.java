@@ -1,4 +1,4 @@
-/** The topics and clients of a workload, as immutable values. Begin with {@code WorkloadPlan}. */
+/** The topics and clients of a workload, as immutable values. Start with {@code WorkloadPlan}. */
 @NullMarked
 package dev.seedlog.sim.workload.plan;
 

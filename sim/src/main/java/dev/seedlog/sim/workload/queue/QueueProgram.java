@@ -34,8 +34,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The administrator of a share group. It records the group's progress. From time to time it pauses the workers, to
- * reset or delete offsets, or to delete the group.
+ * An admin client for a share group. Records the group's progress, and occasionally pauses the share consumers in order
+ * to reset offsets, delete offsets or delete the group.
  */
 public final class QueueProgram implements NodeProgram {
 
@@ -51,7 +51,7 @@ public final class QueueProgram implements NodeProgram {
     private final Set<TopicPartition> drained = new TreeSet<>();
     private SortedMap<TopicPartition, ShareGroupCalls.Progress> progress = new TreeMap<>();
 
-    /** The changes of a group without members. */
+    /** The changes that can be made to an empty group. */
     private enum Change {
         RESET_OFFSET, DELETE_OFFSETS, DELETE_GROUP
     }
@@ -82,7 +82,7 @@ public final class QueueProgram implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. It has one call at a time. */
+    /** The client's event loop logic. Makes one admin call at a time. */
     private final class Shard extends ActingShard<Change> {
 
         private int attemptsLeft;
@@ -129,7 +129,7 @@ public final class QueueProgram implements NodeProgram {
                 call(ShareGroupCalls.resetOffsets(plan.groupId(), Map.of(partition.name(), offset)), F.SHARE_RESET,
                         new OpValue.Offsets(plan.groupId(), "", -1, List.of((long) key), List.of(offset)));
             } else if (change == Change.DELETE_OFFSETS) {
-                // This also deletes the offsets of new partitions, which this client's metadata may still lack.
+                // This also deletes the offsets of new partitions, which may not be in this client's metadata yet.
                 List<Long> keys = recorder().partitions().stream().filter(each -> each.topic().equals(topic))
                         .map(each -> (long) shares.key(plan.groupId(), each, partition.topicId())).toList();
                 call(ShareGroupCalls.deleteOffsets(plan.groupId(), topic), F.SHARE_RESET,

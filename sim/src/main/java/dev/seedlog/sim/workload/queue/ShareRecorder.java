@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Records the requests of a share consumer. Gaps and tombstones are not in the history. */
+/** Records a share consumer's requests in the operation history. Offset gaps and tombstones are not recorded. */
 public final class ShareRecorder {
 
     /** The broker id in a request whose broker is unknown. */

@@ -8,8 +8,8 @@ import dev.seedlog.sim.workload.history.Values;
 import dev.seedlog.sim.workload.plan.WorkerPlan;
 
 /**
- * The decisions of a worker. Some records are poison: every worker releases them, until they reach the delivery limit.
- * At the end of a run, a worker accepts all records at once.
+ * Makes the random decisions of a share consumer (worker). Some records are poison messages, which every worker
+ * releases until they reach the delivery limit. At the end of a run, workers accept all records immediately.
  */
 public record WorkerHabits(Workload workload, WorkerPlan plan, RandomSource random) {
 

@@ -53,7 +53,7 @@ public final class WorkerProgram implements KillableProgram {
     private record Job(AcquiredRecord record, long value) {
     }
 
-    /** The only shard. After its consumer has left or crashed, it starts a new one. */
+    /** The client's event loop logic. Starts a new consumer after the current consumer leaves or crashes. */
     private final class Shard extends ClientShard implements ShareListener {
 
         private static final long LOOK_NANOS = 500_000_000;
@@ -203,7 +203,7 @@ public final class WorkerProgram implements KillableProgram {
             if (why != ErrorCode.NONE) {
                 rejected("the membership", why);
             }
-            // The connections are in use during this turn.
+            // The connections are in use during this event loop iteration.
             isClosing = true;
             deathNanos = Long.MIN_VALUE;
         }

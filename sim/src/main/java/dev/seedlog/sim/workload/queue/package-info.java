@@ -1,4 +1,4 @@
-/** The clients of share groups: workers, and the administrator of their queue. */
+/** Share group clients: the consumers (workers) and the group's admin client. */
 @NullMarked
 package dev.seedlog.sim.workload.queue;
 

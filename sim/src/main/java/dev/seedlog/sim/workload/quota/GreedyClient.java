@@ -27,18 +27,18 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * A client with a quota that ignores throttle times and sends as much as its broker reads. It checks two consequences
- * of Kafka's algorithm:
+ * Tests quota enforcement by ignoring throttle times and sending requests as fast as the broker reads them. Checks two
+ * properties of Kafka's quota algorithm:
  * <ul>
- * <li>A throttled client has used all that it had saved. From then on it uses no more than its rate allows, except for
+ * <li>A throttled client has used up its burst allowance. From then on, its usage stays within the quota, apart from
  * its latest request.</li>
- * <li>A throttle time is never longer than the time in which the rate allows everything that the client has used.</li>
+ * <li>A throttle time never exceeds the client's total usage divided by the quota rate.</li>
  * </ul>
  *
- * <p>Half of the clients that fetch reconnect after each throttled response, to avoid the muting.
+ * <p>Half of the fetching clients reconnect after each throttled response, to evade channel muting.
  *
- * <p>The client id must be new, so that no earlier connection has used the quota. The topic of the requests does not
- * exist, because quotas count such requests, too.
+ * <p>The client id must be new, so that no earlier connection has used the quota. The requests name a nonexistent
+ * topic, since such requests also count towards quotas.
  */
 final class GreedyClient implements ChannelListener {
 
@@ -48,11 +48,14 @@ final class GreedyClient implements ChannelListener {
     private static final int LARGEST_RESPONSE_BYTES = 1_000_000;
     private static final long TIMEOUT_NANOS = Nanos.ofSeconds(10);
     private static final int MAX_REQUESTS = 40;
-    /** The pause between requests until the quota is in force. */
+    /** The pause between requests until the quota is in effect. */
     private static final long PAUSE_NANOS = Nanos.ofMillis(100);
     /** The clocks of client and broker may drift apart by half, and the client does not count request headers. */
     private static final double TOLERANCE = 2;
-    /** A client that reconnects gets so many further responses: a burst, and some that other shards learn of late. */
+    /**
+     * The number of extra responses that a reconnecting client may get: one burst, plus a few requests that the
+     * broker's other shards learn about late.
+     */
     private static final int TOLERATED_REQUESTS = 9;
 
     private final ShardEnv env;

@@ -29,8 +29,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator that sets and removes quotas of producers and consumers while they work. In addition, one {@link
- * GreedyClient} after the other uses up a quota and checks it. All quotas are removed at the end.
+ * A simulated operator that sets and removes quotas for running producers and consumers. It also runs a series of
+ * {@link GreedyClient}s, each of which exhausts a quota and checks its enforcement. All quotas are removed when the
+ * workload ends.
  */
 public final class QuotaProgram implements NodeProgram {
 
@@ -59,14 +60,14 @@ public final class QuotaProgram implements NodeProgram {
         return new Shard(workload, settings, env, control);
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ClientShard {
 
         private final RandomSource random;
         private final Timer next;
         private final FrameBuffers buffers;
         private final List<String> clientIds = new ArrayList<>();
-        /** The changes that remove the quotas in force. */
+        /** The changes that remove the quotas in effect. */
         private final TreeMap<String, QuotaChange> removals = new TreeMap<>();
         @LateInit
         private AdminClient admin;

@@ -13,7 +13,9 @@ import dev.seedlog.wire.frame.RequestChannel;
 import dev.seedlog.wire.frame.ResponseHandler;
 import java.util.function.Consumer;
 
-/** Calls on one connection, and so to one process of a broker. They are not retried. */
+/**
+ * Sends admin calls over a single connection, so that they all reach the same broker process. Calls are not retried.
+ */
 final class BrokerCalls implements ChannelListener {
 
     private static final int LARGEST_RESPONSE_BYTES = 1_000_000;

@@ -19,9 +19,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation of the guest between two DescribeAcls requests, and then a request for its result. All requests use one
- * connection, so one process of a broker serves them. Each grant leaves a mark, so equal ACLs mean that nothing has
- * changed in between.
+ * Checks the authorization of one operation by the ACL test user (the guest). Sends DescribeAcls, the operation,
+ * DescribeAcls again, and finally a request that reads the operation's effect. All requests use one connection, so the
+ * same broker process handles them. Every grant leaves a marker ACL behind, so identical DescribeAcls responses mean
+ * that the permissions did not change in between.
  */
 final class GuestAttempt {
 
@@ -39,8 +40,8 @@ final class GuestAttempt {
     /**
      * Connects to a broker and starts.
      *
-     * @param env its connections log in as the guest
-     * @param number what the operation leaves: one more than the last attempt that was not denied
+     * @param env an environment whose connections authenticate as the guest
+     * @param number the value that the operation writes: one more than the last attempt that was not denied
      */
     GuestAttempt(ShardEnv env, FrameBuffers buffers, HostPort broker, GuestOperation operation, long number,
             GuestCalls requests) {

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of the guest's operations. Each operation that changes something leaves a number: the count of records,
- * the committed offset, or the value of a configuration.
+ * Builds the requests of the ACL test user (the guest). Every mutating operation has an effect that can be read back as
+ * a number: a record count, a committed offset or a configuration value.
  */
 final class GuestCalls {
 

@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that changes the permissions of a user on a topic and a group, while that user produces, fetches, commits
- * offsets and changes configurations. Other clients do not use the topic and the group.
+ * offsets and changes configurations. Other clients do not use this topic or group.
  *
- * <p>The user reads the ACLs of a broker before and after each operation. If they are the same, they decide whether the
- * operation must be denied ({@link GuestAttempt}). Denied operations must not have an effect.
+ * <p>The user reads the ACLs of a broker before and after each operation. If the ACLs are unchanged, they determine
+ * whether the operation must be denied ({@link GuestAttempt}). Denied operations must not have an effect.
  */
 public final class GuestProgram implements NodeProgram {
 
@@ -64,14 +64,14 @@ public final class GuestProgram implements NodeProgram {
         return new Shard(workload, settings, env, control);
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ClientShard {
 
         private final RandomSource random;
         private final Timer next;
         private final FrameBuffers buffers;
         private final GuestCalls calls;
-        /** Its connections log in as the guest. */
+        /** An environment whose connections authenticate as the guest user. */
         private final ShardEnv guest;
         private final List<AclBinding> granted = new ArrayList<>();
         /** The highest number that each operation may have left. */

@@ -18,8 +18,8 @@ import dev.seedlog.wire.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login with SCRAM between two requests for the broker's credential, which the same process serves. If both
- * responses are equal, the credential decides whether the login must succeed.
+ * Checks one SCRAM authentication attempt. Describes the user's credential before and after the attempt, on the same
+ * broker process. If the credential is unchanged, it determines whether authentication must succeed.
  */
 final class LoginAttempt {
 
@@ -36,9 +36,9 @@ final class LoginAttempt {
     private boolean over;
 
     /**
-     * Starts the login.
+     * Starts the authentication attempt.
      *
-     * @param broker its address for clients that do not log in
+     * @param broker the broker's address for clients that do not authenticate
      * @param password the number of the password, or {@link PasswordCalls#NONE} for one that was never set
      */
     LoginAttempt(ShardEnv env, FrameBuffers buffers, RandomSource nonces, HostPort broker, int password) {

@@ -19,8 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The requests about the SCRAM credential of a user, and those of its logins. The passwords are numbered from 1. Each
- * credential has another number of iterations, which brokers return, so it shows which password a broker has.
+ * Builds the requests that manage a user's SCRAM credential and authenticate with it. Passwords are numbered from 1.
+ * Each password's credential has a different iteration count, so the count that a broker returns reveals which password
+ * the broker has.
  */
 final class PasswordCalls {
 
@@ -36,7 +37,7 @@ final class PasswordCalls {
 
     /**
      * A password that is salted in one iteration, because thousands would take a tenth of the simulator's time. Brokers
-     * cannot notice that. A login still fails if a broker sends the wrong salt or number of iterations.
+     * cannot notice that. Authentication still fails if a broker sends the wrong salt or number of iterations.
      */
     private static ScramPassword password(int number) {
         return (hash, salt, iterations) -> new SaltedPassword(hash, "password-" + number + "/" + iterations, salt, 1);
@@ -59,7 +60,7 @@ final class PasswordCalls {
                 : credentials.get(0).iterations() - ScramHash.MIN_ITERATIONS);
     }
 
-    /** Selects the mechanism of a login. */
+    /** Selects the SASL mechanism. */
     static AdminCall<Void> handshake() {
         return new SimpleCall<>(Api.SASL_HANDSHAKE, SimpleCall.ANY, version -> SaslHandshakeRequest.builder()
                 .mechanism(HASH.toString()).build(),
@@ -67,7 +68,7 @@ final class PasswordCalls {
                         null));
     }
 
-    /** Sends a message of a login. The result is the broker's message. */
+    /** Sends a SASL authentication message. The result is the broker's reply. */
     static AdminCall<byte[]> authenticate(byte[] message) {
         return new SimpleCall<>(Api.SASL_AUTHENTICATE, SimpleCall.ANY, version -> SaslAuthenticateRequest.builder()
                 .authBytes(BufferSlice.of(message)).build(), (body, version) -> {

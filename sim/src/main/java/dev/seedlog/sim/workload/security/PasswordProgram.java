@@ -17,8 +17,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that changes the SCRAM password of a user while that user logs in with the newest one, an earlier one or one
- * that was never set ({@link LoginAttempt}). At the end, every broker must accept the newest one.
+ * A client that changes a user's SCRAM password while the user tries to authenticate with the latest password, an old
+ * password, or a password that was never set ({@link LoginAttempt}). At the end, every broker must accept the latest
+ * password.
  */
 public final class PasswordProgram implements NodeProgram {
 
@@ -48,7 +49,7 @@ public final class PasswordProgram implements NodeProgram {
         CHANGE, LOG_IN_WITH_NEWEST, LOG_IN_WITH_FORMER, LOG_IN_WITH_WRONG
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private static final class Shard extends ActingShard<Action> {
 
         private final FrameBuffers buffers;
@@ -60,7 +61,7 @@ public final class PasswordProgram implements NodeProgram {
         private boolean unsupported;
         private boolean isLoggedIn;
         private int lastSent;
-        /** The final logins with the newest password that brokers have rejected. */
+        /** The final authentication attempts with the newest password that brokers have rejected. */
         private int rejections;
         /** The last password whose change was acknowledged. */
         private int newest = PasswordCalls.NONE;
@@ -95,7 +96,7 @@ public final class PasswordProgram implements NodeProgram {
             }
         }
 
-        /** Whether there is no login in progress. The last one is judged. */
+        /** Whether no authentication attempt is in progress. Also checks the result of the last attempt. */
         private boolean isIdle() {
             if (attempt != null && attempt.isOver()) {
                 attempt.judge(recorder());
@@ -134,7 +135,7 @@ public final class PasswordProgram implements NodeProgram {
             });
         }
 
-        /** Logs in to each broker with the newest password. */
+        /** Authenticates to each broker with the newest password. */
         @Override
         protected void finish() {
             LoginAttempt last = attempt;

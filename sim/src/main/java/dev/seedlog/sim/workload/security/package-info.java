@@ -1,4 +1,4 @@
-/** Clients that change the ACLs and the password of a user while that user works. */
+/** Clients that change a user's ACLs and password while that user is sending requests. */
 @NullMarked
 package dev.seedlog.sim.workload.security;
 

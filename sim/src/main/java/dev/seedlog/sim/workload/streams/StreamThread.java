@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the streams group. It takes a while to revoke tasks, sometimes beyond its rebalance timeout. Now and then
- * it leaves, or dies without a word, and starts again with a new member id.
+ * A simulated streams group member. Revoking tasks takes it some time, occasionally longer than the rebalance timeout.
+ * From time to time the member leaves the group or crashes, and then restarts with a new member id.
  */
 final class StreamThread implements AdminListener<StreamsGroupHeartbeatResponse> {
 
@@ -191,7 +191,7 @@ final class StreamThread implements AdminListener<StreamsGroupHeartbeatResponse>
         return name + "." + lives;
     }
 
-    /** A heartbeat. Each attempt has the tasks that the thread has at that time. */
+    /** A heartbeat request. Each attempt reports the thread's current tasks. */
     private record Heartbeat(StreamThread thread) implements AdminCall<StreamsGroupHeartbeatResponse> {
         @Override
         public Api api() {

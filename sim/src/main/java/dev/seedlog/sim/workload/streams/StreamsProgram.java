@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the threads of several instances of one application. Its topology reads a topic of the workload, which may grow,
- * and has a repartition topic and a changelog, which the coordinator creates.
+ * Simulates the stream threads of several instances of one Kafka Streams application. The topology reads a workload
+ * topic, which may gain partitions, and uses a repartition topic and a changelog topic that the coordinator creates.
  */
 public final class StreamsProgram implements NodeProgram {
 
@@ -69,7 +69,7 @@ public final class StreamsProgram implements NodeProgram {
                 .build();
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private final class Shard extends ClientShard {
         private final TopicPlan source = sourceIn(workload.plan()).orElseThrow();
         private final List<StreamThread> threads = new ArrayList<>();

@@ -2,7 +2,7 @@ package dev.seedlog.sim.workload.streams;
 
 import java.util.Comparator;
 
-/** A task of the application in one role. */
+/** A streams task, either active or standby. */
 record Task(String subtopology, int partition, boolean isActive) implements Comparable<Task> {
 
     private static final Comparator<Task> ORDER =

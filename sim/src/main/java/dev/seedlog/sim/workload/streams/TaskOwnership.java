@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks that no thread gets a task which another one still has. The other one may have been fenced without knowing it.
- * So a suspicion becomes a violation only when that thread, without joining again, reaches the epoch of the new owner.
+ * Checks that no stream thread is assigned a task that another thread still owns. The previous owner may have been
+ * fenced without knowing it, so an overlap is reported only if the previous owner reaches the new owner's epoch without
+ * rejoining the group.
  */
 final class TaskOwnership {
 
@@ -40,7 +41,7 @@ final class TaskOwnership {
         holdings.removeIf(holding -> holding.thread == thread && holding.task.equals(task));
     }
 
-    /** A thread has left or was fenced, and has given up all its tasks. */
+    /** A thread has left or was fenced, and has released all its tasks. */
     void left(StreamThread thread) {
         holdings.removeIf(holding -> holding.thread == thread);
         suspicions.removeIf(suspicion -> suspicion.earlier.thread == thread);

@@ -1,6 +1,6 @@
 /**
- * An application with a streams group (KIP-1071). Its threads speak the protocol and process no records. Kafka Streams
- * itself runs in the tests of the test kit.
+ * A simulated application that uses a streams group (KIP-1071). Its threads implement the group protocol but do not
+ * process records. The real Kafka Streams library is covered by the test kit's tests.
  */
 @NullMarked
 package dev.seedlog.sim.workload.streams;

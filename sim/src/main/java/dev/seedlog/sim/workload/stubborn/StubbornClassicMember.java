@@ -16,7 +16,10 @@ import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.List;
 
-/** A classic member that sends heartbeats until it is removed. It never joins again, and may never sync. */
+/**
+ * A classic group member that keeps sending heartbeats until it is removed. It does not rejoin during a rebalance, and
+ * may never send SyncGroup.
+ */
 final class StubbornClassicMember extends StubbornClient {
 
     static final String GROUP_ID = StubbornProgram.NAME + "-classic";

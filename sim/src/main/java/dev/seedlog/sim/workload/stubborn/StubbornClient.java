@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** Sends one request at a time to a coordinator, until the workload ends. It has connections of its own. */
+/**
+ * The base class of uncooperative clients, which test coordinator timeouts. Each client has its own connections, and
+ * sends one request at a time to a coordinator until the workload ends.
+ */
 abstract class StubbornClient {
 
     /** The rebalance timeout and the transaction timeout. It is short, so that it ends between two faults. */

@@ -12,7 +12,10 @@ import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import java.util.List;
 
-/** A member of a consumer group that drops its topics and keeps sending heartbeats, but never revokes a partition. */
+/**
+ * A member of a consumer group that unsubscribes from its topics and keeps sending heartbeats, but never revokes a
+ * partition.
+ */
 final class StubbornConsumer extends StubbornClient {
 
     private static final String GROUP_ID = StubbornProgram.NAME + "-consumer";

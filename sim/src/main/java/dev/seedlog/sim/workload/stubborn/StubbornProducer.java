@@ -13,7 +13,10 @@ import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 import org.jspecify.annotations.Nullable;
 
-/** A producer that begins a transaction and never ends it. After a rest, it begins the next one with a new epoch. */
+/**
+ * A producer that starts a transaction and never commits or aborts it. After a pause, the producer starts another
+ * transaction with a new epoch.
+ */
 final class StubbornProducer extends StubbornClient {
 
     private @Nullable InitProducerIdResponse producer;

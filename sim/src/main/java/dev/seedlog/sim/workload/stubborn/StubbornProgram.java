@@ -10,7 +10,10 @@ import dev.seedlog.sim.workload.client.Workload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the stubborn clients. They have groups and a transactional id of their own, and record no history. */
+/**
+ * Runs the uncooperative clients that test coordinator timeouts. These clients use their own groups and transactional
+ * id, and their operations are not recorded in the history.
+ */
 public final class StubbornProgram implements NodeProgram {
 
     /** The name of the client, and the prefix of its groups. */
@@ -34,7 +37,7 @@ public final class StubbornProgram implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. */
+    /** The client's logic, which runs on a single event loop. */
     private final class Shard extends ClientShard {
 
         private final List<StubbornClient> clients = new ArrayList<>();
@@ -45,7 +48,7 @@ public final class StubbornProgram implements NodeProgram {
 
         @Override
         protected void begin() {
-            // The join of each classic member begins a rebalance for the other.
+            // When either classic member joins, it triggers a rebalance for the other.
             clients.add(new StubbornClassicMember(env(), workload, settings, "first"));
             clients.add(new StubbornClassicMember(env(), workload, settings, "second"));
             clients.add(new StubbornProducer(env(), workload, settings));

@@ -1,4 +1,7 @@
-/** Clients that stay alive and never do what they were asked to, so that only a timer can remove them. */
+/**
+ * Uncooperative clients that test coordinator timeouts. They stay alive but never complete a required step, such as
+ * revoking partitions, so only a timeout can remove them.
+ */
 @NullMarked
 package dev.seedlog.sim.workload.stubborn;
 

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The records that pipelines derive from others. In the end each visible record of the input must have exactly one
- * derived record in the output.
+ * Checks exactly-once processing in consume-transform-produce pipelines. At the end of a run, every visible input
+ * record must have exactly one derived record in the output topic.
  */
 public final class Derivations {
 

@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Appends to lists and reads them in transactions, as in Elle's list-append workload. Each partition is a list.
  *
- * <p>All these clients share a transactional id, so a transaction is only committed if no other one has begun since.
- * Therefore the committed ones are strictly serializable. A transaction appends to a list before it reads it: its own
- * record shows where the list ends, even if a former leader responds.
+ * <p>All list clients share a transactional id, so a transaction commits only if no other transaction has started in
+ * the meantime. Committed transactions are therefore strictly serializable. A transaction appends to a list before
+ * reading it, so that its own record shows where the list ends, even if a former leader responds.
  */
 public final class ListProgram implements KillableProgram {
 
@@ -72,7 +72,7 @@ public final class ListProgram implements KillableProgram {
         return shard;
     }
 
-    /** The only shard. After a fenced producer, it starts a new one. */
+    /** The client's event loop logic. Starts a new producer after the current producer is fenced. */
     private static final class Shard extends ClientShard implements TransactionListener {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
@@ -138,7 +138,7 @@ public final class ListProgram implements KillableProgram {
                 return;
             }
             if (fenced) {
-                // The fenced producer needed the old connections until the end of its last turn.
+                // The fenced producer needed the old connections until the end of its last event loop iteration.
                 fenced = false;
                 connect();
             }

@@ -9,7 +9,7 @@ import dev.seedlog.sim.workload.history.Recorder;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The committed records of partitions, each of which is a list. */
+/** Reads the committed records of partitions for the list-append workload, which treats each partition as a list. */
 final class ListReader implements FetchListener {
 
     /** The size of a record that is no element. It shows how far its transaction must read a list. */

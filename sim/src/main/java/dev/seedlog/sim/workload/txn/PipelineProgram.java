@@ -41,7 +41,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a group that derives one record from each record of its input, exactly once. */
+/** A consume-transform-produce client that writes one output record per input record, with exactly-once semantics. */
 public final class PipelineProgram implements KillableProgram {
 
     private final Workload workload;
@@ -76,7 +76,7 @@ public final class PipelineProgram implements KillableProgram {
         return shard;
     }
 
-    /** The only shard. After a fenced pipeline, it starts a new one. */
+    /** The client's event loop logic. Starts a new pipeline after the current pipeline is fenced. */
     private static final class Shard extends ClientShard implements ConsumeTransformProduce.Application {
 
         private static final long WAIT_NANOS = 300_000_000;
@@ -124,7 +124,7 @@ public final class PipelineProgram implements KillableProgram {
 
         private void live() {
             if (fenced) {
-                // The fenced producer needed the old connections until the end of its last turn.
+                // The fenced producer needed the old connections until the end of its last event loop iteration.
                 fenced = false;
                 connect();
             }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A producer that writes to several partitions in each transaction, and commits or aborts it. A fenced producer
- * restarts after a while, and fences the one that has taken over its transactional id.
+ * restarts after a while, and fences the producer that has taken over its transactional id.
  */
 public final class TransactionProgram implements KillableProgram {
 
@@ -56,7 +56,7 @@ public final class TransactionProgram implements KillableProgram {
         return shard;
     }
 
-    /** The only shard. After a fenced producer, it starts a new one. */
+    /** The client's event loop logic. Starts a new producer after the current producer is fenced. */
     private static final class Shard extends ClientShard implements TransactionListener {
 
         private static final long WAIT_FOR_TOPICS_NANOS = 300_000_000;
@@ -107,7 +107,7 @@ public final class TransactionProgram implements KillableProgram {
                 return;
             }
             if (fenced) {
-                // The fenced producer needed the old connections until the end of its last turn.
+                // The fenced producer needed the old connections until the end of its last event loop iteration.
                 fenced = false;
                 connect();
             }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Draws the transactions of a writer. */
+/** Generates the random transactions of a transactional producer. */
 public record WriterDraw(Workload workload, TransactionPlan.Writer plan, RandomSource random) {
 
     private static final int PERMILLE = 1000;
@@ -23,7 +23,7 @@ public record WriterDraw(Workload workload, TransactionPlan.Writer plan, RandomS
     /** One transaction in this many may stay open for up to twice its timeout. */
     private static final int SLOW_EVERY = 12;
 
-    /** Draws the batches of a transaction. */
+    /** Generates the batches of a transaction. */
     public List<ProducerBatch> batches(int partitions, LongSupplier nextValue, long timestampMs) {
         List<ProducerBatch> batches = new ArrayList<>();
         boolean compacted = workload.topic(plan.topic()).compacted();
@@ -45,14 +45,14 @@ public record WriterDraw(Workload workload, TransactionPlan.Writer plan, RandomS
         return batches;
     }
 
-    /** Draws the time for which a transaction stays open. */
+    /** Randomly chooses how long a transaction stays open. */
     public long openNanos() {
         long maxNanos = random.nextInt(SLOW_EVERY) == 0 ? 2_000_000L * plan.transaction().timeoutMs()
                 : plan.meanPauseNanos() / 4;
         return random.nextInt(4) == 0 ? maxNanos / PERMILLE * random.nextInt(PERMILLE) : 0;
     }
 
-    /** Draws whether a transaction is aborted. */
+    /** Randomly decides whether a transaction is aborted. */
     public boolean isAborted() {
         return random.nextInt(100) < plan.abortPercent();
     }
