@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Converts free data to one form, so that equal data are equal objects. */
+/** Normalizes free-form values, so that equivalent data compares as equal. */
 final class Data {
 
     private Data() {
     }
 
     /**
-     * Converts whole numbers to {@link Long} and copies collections, whose order is kept.
+     * Converts integers to {@link Long} and copies collections, whose order is kept.
      *
-     * @throws IllegalArgumentException if the notation has no form for the value
+     * @throws IllegalArgumentException if EDN cannot represent the value
      */
     static @Nullable Object plain(@Nullable Object value) {
         if (value == null || value instanceof Long || value instanceof String || value instanceof Boolean

@@ -2,7 +2,7 @@ package dev.seedlog.histories;
 
 import java.util.function.LongSupplier;
 
-/** Writes the entries of a history. It gives each one its index and its time, which never decreases. */
+/** Writes history entries, assigning each entry an index and a non-decreasing timestamp. */
 final class EntryWriter {
 
     private final OpSink sink;
@@ -37,7 +37,7 @@ final class EntryWriter {
         return op;
     }
 
-    /** Rejects further entries. */
+    /** Rejects any subsequent entries. */
     void finish() {
         finished = true;
     }

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Further attributes of an entry, in their order. Values are {@link Long}, {@link Boolean}, {@link String}, {@link
- * Keyword}, and {@link List} and {@link Map} of these.
+ * An ordered map of additional attributes for a history entry. Values are {@link Long}, {@link Boolean},
+ * {@link String}, {@link Keyword}, and {@link List} and {@link Map} of these.
  */
 public final class Extras {
 

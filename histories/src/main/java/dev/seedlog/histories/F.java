@@ -4,7 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The function of an operation. Clients have the functions below; a nemesis may have others.
+ * The function that an operation performs ({@code :f} in Jepsen), such as a send or a poll. Clients use the constants
+ * in this class; a nemesis may use other functions.
  *
  * @param name the name without the colon
  */
@@ -42,13 +43,13 @@ public record F(String name) {
     public static final F DEQUEUE = new F("dequeue");
     /** Removes all values from a queue: nothing, then {@link OpValue.Numbers}. */
     public static final F DRAIN = new F("drain");
-    /** A member begins to join with the consumer protocol (KIP-848): {@link OpValue.Membership}. */
+    /** A member starts joining with the consumer protocol (KIP-848): {@link OpValue.Membership}. */
     public static final F GROUP_JOIN = new F("group-join");
     /** A heartbeat of that protocol, recorded only if it got no response: {@link OpValue.Membership}. */
     public static final F GROUP_HEARTBEAT = new F("group-heartbeat");
     /** A group member gets its partitions in a generation: {@link OpValue.Membership}. */
     public static final F GROUP_ASSIGN = new F("group-assign");
-    /** A group member gives up partitions, or has lost them: {@link OpValue.Membership}. */
+    /** A group member revokes partitions, or has lost them: {@link OpValue.Membership}. */
     public static final F GROUP_REVOKE = new F("group-revoke");
     /** Commits offsets: {@link OpValue.Offsets}. */
     public static final F COMMIT = new F("commit");

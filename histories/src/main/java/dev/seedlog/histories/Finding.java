@@ -1,7 +1,7 @@
 package dev.seedlog.histories;
 
 /**
- * All violations of one kind in one partition.
+ * A summary of all violations of one kind in one partition.
  *
  * @param subject the partition, such as {@code orders-0}; empty if several partitions are affected
  * @param earliest the first violation

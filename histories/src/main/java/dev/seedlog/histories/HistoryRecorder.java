@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Records a history during a run, and follows its rules: a process runs one operation at a time, and ends with the
- * first operation whose outcome is unknown. Operations that are open at the end have an unknown outcome.
+ * Records an operation history during a run. A logical client process runs one operation at a time, and is retired
+ * after the first operation with an unknown outcome. Operations that are still pending at the end are recorded with an
+ * unknown outcome.
  *
- * <p>Each {@link Lane} has one process at a time. When that process ends, the next one in the lane gets a number that
- * is larger by the concurrency, so the lane is the process number modulo the concurrency. Only open operations are held
- * in memory.
+ * <p>Each {@link Lane} runs one process at a time. When a process is retired, its successor's number is the old number
+ * plus the concurrency, so a process's lane is its number modulo the concurrency. Only pending operations are kept in
+ * memory.
  */
 public final class HistoryRecorder {
 

@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A violation of a guarantee.
+ * A violated guarantee found in an operation history.
  *
- * @param anomaly its name, which is Jepsen's if there is one
+ * @param anomaly the anomaly name, following Jepsen where possible
  * @param key the affected partition or register, or {@link #NO_KEY}
  * @param what a description in one sentence
  * @param operations the indexes of the entries that show it, sorted

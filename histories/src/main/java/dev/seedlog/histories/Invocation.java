@@ -1,6 +1,6 @@
 package dev.seedlog.histories;
 
-/** An open operation. It must be completed exactly once. */
+/** An operation that has been invoked but not yet completed. It must be completed exactly once. */
 public final class Invocation {
 
     private final Completion completion;

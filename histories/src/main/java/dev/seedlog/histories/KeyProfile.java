@@ -3,7 +3,8 @@ package dev.seedlog.histories;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The guarantees of a partition. The nemesis records them before the partition is used.
+ * The partition settings that determine which guarantees the checkers verify. Recorded in the history as a nemesis
+ * entry before the partition is used.
  *
  * @param key the number of the partition in the history
  * @param topicId the topic ID; when a topic is created again with the same name, its partitions get other keys

@@ -1,7 +1,7 @@
 package dev.seedlog.histories;
 
 /**
- * A keyword of the notation, which is written with a colon.
+ * An EDN keyword, which is written with a leading colon.
  *
  * @param name the name without the colon
  */

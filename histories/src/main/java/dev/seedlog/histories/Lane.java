@@ -2,7 +2,10 @@ package dev.seedlog.histories;
 
 import org.jspecify.annotations.Nullable;
 
-/** A sequence of processes, one at a time. Each runs one operation at a time. */
+/**
+ * A logical client thread in a history. A lane runs one process at a time, and each process runs one operation at a
+ * time.
+ */
 public final class Lane {
 
     private final EntryWriter entries;
@@ -27,13 +30,13 @@ public final class Lane {
         return open == null;
     }
 
-    /** Begins an operation. */
+    /** Starts an operation. */
     public Invocation invoke(F f, OpValue value) {
         return invoke(f, value, Extras.NONE);
     }
 
     /**
-     * Begins an operation with attributes.
+     * Starts an operation with attributes.
      *
      * @throws IllegalStateException if an operation is open
      */

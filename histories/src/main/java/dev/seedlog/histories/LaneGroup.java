@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The lanes of a client that has several operations open at a time. */
+/** A pool of lanes (logical client threads) for a client that runs several operations concurrently. */
 public final class LaneGroup {
 
     private final Supplier<Lane> newLane;
@@ -15,7 +15,7 @@ public final class LaneGroup {
         this.newLane = newLane;
     }
 
-    /** Begins an operation in the first idle lane, or in a new one. */
+    /** Starts an operation in the first idle lane, or in a new one. */
     public Invocation invoke(F f, OpValue value, Extras extras) {
         for (Lane lane : lanes) {
             if (lane.idle()) {

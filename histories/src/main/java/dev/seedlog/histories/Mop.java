@@ -27,8 +27,8 @@ public sealed interface Mop {
     }
 
     /**
-     * Polls records. The result does not name partitions without records, as in Kafka's consumers. Jepsen's Kafka
-     * workload fails on a partition that is named but has no record in the whole history.
+     * Polls records. As with Kafka's consumer, the result omits partitions that returned no records. Jepsen's Kafka
+     * workload fails if a poll lists a partition that has no record anywhere in the history.
      *
      * @param response the records by partition, or null without a response
      */

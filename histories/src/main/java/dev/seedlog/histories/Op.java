@@ -5,13 +5,13 @@ import java.util.Objects;
 /**
  * An entry of a history: the invocation or the completion of an operation.
  *
- * @param index its position in the history; positions grow
+ * @param index its position in the history; indexes increase
  * @param timeNanos its time, which never decreases; virtual time in a simulation
  * @param process the number of the client process, or {@link #NEMESIS}
  * @param type invocation or kind of completion
  * @param f the function
  * @param value the argument or the result
- * @param extras further attributes
+ * @param extras additional attributes
  */
 public record Op(long index, long timeNanos, int process, OpType type, F f, OpValue value, Extras extras) {
 

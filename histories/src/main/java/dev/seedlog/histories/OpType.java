@@ -2,15 +2,15 @@ package dev.seedlog.histories;
 
 import org.jspecify.annotations.Nullable;
 
-/** The type of an entry. */
+/** Whether a history entry is an invocation or a completion and, for a completion, the outcome. */
 public enum OpType {
-    /** The operation begins. The next entry of the same client process completes it. */
+    /** The operation starts. The next entry of the same client process completes it. */
     INVOKE("invoke"),
     /** The operation took effect between its invocation and this entry. */
     OK("ok"),
     /** The operation certainly had no effect, and will have none. */
     FAIL("fail"),
-    /** The outcome is unknown: the operation may still take effect. The process invokes no further operations. */
+    /** The outcome is unknown: the operation may still take effect. The process invokes no more operations. */
     INFO("info");
 
     private final String word;

@@ -115,7 +115,7 @@ public sealed interface OpValue permits OpValue.Nil, OpValue.Num, OpValue.Cas, O
     }
 
     /**
-     * Free data, such as the description of a fault.
+     * Free-form data, such as the description of a fault.
      *
      * @param data see {@link Extras}
      */

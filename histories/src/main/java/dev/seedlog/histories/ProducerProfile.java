@@ -1,7 +1,8 @@
 package dev.seedlog.histories;
 
 /**
- * The guarantees of a producer session. The nemesis records them before the session is used.
+ * The producer settings that determine which guarantees the checkers verify. Recorded in the history as a nemesis entry
+ * before the producer session is used.
  *
  * @param producer the number of the session, see {@link Extras#PRODUCER}
  * @param acks -1 for all, 0 or 1

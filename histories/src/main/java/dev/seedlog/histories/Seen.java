@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A violation that the simulator has found itself, such as wrong bytes. The history alone does not show it, so the
- * checkers report it as it is.
+ * A violation that the simulator detected directly, such as corrupt bytes. It cannot be derived from the client
+ * operations, so the checkers report it unchanged.
  *
  * @param anomaly a short name
  * @param what a description in one sentence

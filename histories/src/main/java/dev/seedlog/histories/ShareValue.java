@@ -2,7 +2,7 @@ package dev.seedlog.histories;
 
 import java.util.List;
 
-/** A value of the operations of share groups (KIP-932). */
+/** The argument or result of a share group operation (KIP-932). */
 public sealed interface ShareValue extends OpValue {
 
     /** The group id. */
@@ -19,7 +19,7 @@ public sealed interface ShareValue extends OpValue {
     record Delivery(int key, long offset, long value, int count) {
     }
 
-    /** The result of a fetch. It has only the offsets that were acquired and have a record. */
+    /** The result of a share fetch. Includes only the acquired offsets that contain a record. */
     record Deliveries(String group, String member, List<Delivery> records) implements ShareValue {
 
         /** Sorts the records by partition, as a file has them. */
@@ -33,7 +33,7 @@ public sealed interface ShareValue extends OpValue {
         }
     }
 
-    /** The decision of a member on a record. */
+    /** How a member acknowledges a record. */
     enum AckType {
         ACCEPT, RELEASE, REJECT, RENEW;
 
@@ -76,7 +76,7 @@ public sealed interface ShareValue extends OpValue {
     }
 
     /**
-     * The settings of a group for a partition. The nemesis records them once, before the group uses the partition.
+     * A share group's settings for a partition. Recorded once, as a nemesis entry, before the group uses the partition.
      *
      * @param start the first start offset, or -1 if it is unknown, as with {@code share.auto.offset.reset=latest}
      * @param lockMs {@code share.record.lock.duration.ms}

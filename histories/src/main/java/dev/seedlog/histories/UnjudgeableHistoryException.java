@@ -1,6 +1,6 @@
 package dev.seedlog.histories;
 
-/** A valid history that the checkers cannot decide, for example because a value is sent twice. */
+/** Thrown when a history is well-formed but cannot be checked, for example because the same value is sent twice. */
 public final class UnjudgeableHistoryException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -3,7 +3,7 @@ package dev.seedlog.histories;
 import java.util.List;
 
 /**
- * A linearization of the longest prefix of a history that has one. Other orders may explain the same prefix.
+ * A linearization of the longest linearizable prefix of a history. The prefix may have other linearizations too.
  *
  * @param length the number of its operations
  * @param lastSteps its last operations, in the order in which they take effect

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects violations. It counts all, but keeps only a few of each kind and key, because one bug often causes
- * thousands.
+ * Collects violations. Every violation is counted, but only a few are kept per kind and key, because a single bug often
+ * causes thousands.
  */
 public final class Violations {
 

@@ -1,5 +1,5 @@
 /**
- * Operation histories: the requests of clients, their responses and the times of both. This package has the model and
+ * Operation histories, which record client requests and responses with their times. This package contains the model and
  * the recorder, {@code edn} reads and writes files, and the other packages check histories. Nothing here depends on the
  * server.
  */

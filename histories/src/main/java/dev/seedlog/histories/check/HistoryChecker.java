@@ -29,8 +29,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks a history with the checkers of all kinds of operations: partitions, groups, share groups, transactions,
- * registers, sets, queues and lists. Parts that no checker can decide are reported as undecided, never as valid.
+ * Checks an operation history by running the checkers for partitions, groups, share groups, transactions, registers,
+ * sets, queues and lists. Any part of the history for which no checker reaches a verdict is reported as undecided,
+ * never as valid.
  */
 public final class HistoryChecker implements OpSink {
 

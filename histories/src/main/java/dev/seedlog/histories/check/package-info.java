@@ -1,6 +1,6 @@
 /**
- * Checks any history with the checkers of the other packages. Begin with {@link
- * dev.seedlog.histories.check.HistoryChecker}.
+ * The entry point that runs all checkers on an operation history. Start with
+ * {@link dev.seedlog.histories.check.HistoryChecker}.
  */
 @NullMarked
 package dev.seedlog.histories.check;

@@ -12,15 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Checks a queue without an order: each value that is dequeued was enqueued, and each enqueued value is dequeued if the
- * queue was emptied at the end. The names are those of Jepsen's total-queue. A dequeue with an unknown outcome may have
- * removed any value, and such a drain all of them.
+ * Checks an unordered queue. Every dequeued value must have been enqueued and, if the queue was drained at the end,
+ * every enqueued value must have been dequeued. A dequeue with an unknown outcome may have removed any one value, and a
+ * drain with an unknown outcome may have removed all values. Anomaly names follow Jepsen's total-queue checker.
  */
 public final class QueueChecker implements OpSink {
 
     /** A value was enqueued but never dequeued. */
     public static final String LOST = "lost";
-    /** A value was dequeued that was never enqueued, whose enqueue failed, or whose enqueue began later. */
+    /** A value was dequeued that was never enqueued, whose enqueue failed, or whose enqueue started later. */
     public static final String UNEXPECTED = "unexpected";
     /** A value was dequeued more often than it was enqueued. */
     public static final String DUPLICATED = "duplicated";
@@ -34,7 +34,7 @@ public final class QueueChecker implements OpSink {
         private long askedAt = -1;
         private long acknowledgedAt = -1;
         private long takenAt = -1;
-        /** The first dequeue that returned the value before enough enqueues of it had begun, or -1. */
+        /** The first dequeue that returned the value before enough enqueues of it had started, or -1. */
         private long takenEarlyAt = -1;
     }
 

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks a set: a value whose addition was acknowledged, or that was read, must be in each read that begins later. The
- * names are those of Jepsen's set-full.
+ * Checks a set. Once a value has been read or its addition has been acknowledged, every read that starts later must
+ * include the value. Anomaly names follow Jepsen's set-full checker.
  */
 public final class SetChecker implements OpSink {
 
@@ -24,7 +24,7 @@ public final class SetChecker implements OpSink {
     public static final String LOST = "lost";
     /** A value is missing in a read after it was known to be in the set, and a later read has it. */
     public static final String STALE = "stale";
-    /** A value was read that was never added, whose additions failed, or whose addition began later. */
+    /** A value was read that was never added, whose additions failed, or whose addition started later. */
     public static final String UNEXPECTED = "unexpected";
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -32,7 +32,7 @@ public final class SetChecker implements OpSink {
     /** The known state of a value. */
     private static final class Element {
         private long addedAt = -1;
-        /** The number of additions that began before the end of the first read and did not fail. */
+        /** The number of additions that started before the end of the first read and did not fail. */
         private int possibleAdds;
         private long knownAt = NEVER;
         private long firstReadAt = -1;

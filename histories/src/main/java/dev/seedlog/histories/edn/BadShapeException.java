@@ -1,6 +1,6 @@
 package dev.seedlog.histories.edn;
 
-/** A value that is valid notation but not a valid part of an operation. The reader adds the line number. */
+/** Thrown when a value is valid EDN but has the wrong structure for an operation. The reader adds the line number. */
 final class BadShapeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

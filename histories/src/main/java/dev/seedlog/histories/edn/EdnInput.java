@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import us.bpsm.edn.parser.Parseable;
 import us.bpsm.edn.util.CharClassify;
 
-/** Supplies edn-java with the characters of a file. It counts lines, which edn-java does not, and limits each value. */
+/**
+ * Feeds a file's characters to edn-java. Also tracks line numbers, which edn-java does not, and limits the size of each
+ * value.
+ */
 final class EdnInput implements Parseable {
 
     /** A limit far above any operation: a file whose first value never ends must not fill the memory. */
@@ -36,7 +39,7 @@ final class EdnInput implements Parseable {
         return atEnd;
     }
 
-    /** Begins a value, whose size is counted from here. */
+    /** Starts a value, whose size is counted from here. */
     void beginValue() {
         valueChars = 0;
     }
@@ -47,7 +50,7 @@ final class EdnInput implements Parseable {
         int c = read();
         while (c != END_OF_INPUT && (inComment || c == ';' || CharClassify.isWhitespace((char) c))) {
             if (!inComment && c < ' ' && !Character.isWhitespace(c)) {
-                // edn-java takes every control character for a blank, also the zeros of a damaged file.
+                // edn-java treats every control character as whitespace, including the zeros in a corrupt file.
                 throw new UnreadableHistoryException(line, "the control character " + c + " begins no value");
             }
             inComment = c == ';' || inComment && c != '\n';

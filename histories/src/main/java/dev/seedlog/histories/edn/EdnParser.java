@@ -21,10 +21,10 @@ import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
 /**
- * Parses the values of a file with edn-java, one at a time, because a history may be larger than the memory.
+ * Parses the values of a file with edn-java, one at a time, because a history may not fit in memory.
  *
- * <p>Vectors and lists are {@link List}, and maps and sets keep their order. Keywords are {@link Keyword}, and symbols
- * and tagged values are {@link Tagged}.
+ * <p>Vectors and lists become {@link List}, and maps and sets keep their order. Keywords become {@link Keyword}, and
+ * symbols and tagged values become {@link Tagged}.
  */
 final class EdnParser {
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Reads the operations of a history one after the other. Only open operations are held in memory. */
+/** Reads a history one entry at a time. Only pending operations are kept in memory. */
 public final class HistoryReader {
 
     private HistoryReader() {

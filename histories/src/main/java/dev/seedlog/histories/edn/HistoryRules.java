@@ -17,12 +17,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the entries of a history: indexes and times grow, a process runs one operation at a time and ends with an
- * unknown outcome, a completion fits its invocation, and no operation is open at the end.
+ * Checks that a history is well-formed. Indexes must increase and times must not decrease. A process runs one operation
+ * at a time, and runs nothing after an unknown outcome. Each completion must match its invocation, and no operation may
+ * be pending at the end.
  */
 final class HistoryRules {
 
-    /** The state of a process. Without an invocation, no operation is open. */
+    /** The state of a client process. A null invocation means that no operation is pending. */
     private static final class Process {
         private @Nullable Op open;
         private long openLine;

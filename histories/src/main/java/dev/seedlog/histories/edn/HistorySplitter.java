@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a history into files for other checkers: {@code partitions.edn} for Jepsen's Kafka workload, {@code lists.edn}
- * for Elle, and {@code register-NAME.edn}, {@code set.edn} and {@code queue.edn} for Knossos, which needs a file for
- * each register. Indexes are dense in each file. Entries of the nemesis go to the first file, except the begin and end
- * marks. Operations of consumer groups go to no file. Each share group becomes a queue in {@code queue-NAME.edn}
- * ({@link QueueExport}).
+ * Splits a history into files for external checkers: {@code partitions.edn} for Jepsen's Kafka workload,
+ * {@code lists.edn} for Elle, and {@code register-NAME.edn}, {@code set.edn} and {@code queue.edn} for Knossos, which
+ * needs a file for each register. Entries are renumbered consecutively in each file. Nemesis entries go to the first
+ * file, except the begin and end marks. Consumer group operations are omitted. Each share group becomes a queue in
+ * {@code queue-NAME.edn} ({@link QueueExport}).
  *
- * <p>A read without a key is of the register or of the set, and only its result shows which. Until then, it and all
- * later entries are buffered.
+ * <p>A read without a key may refer to either the register or the set, and only its result shows which. Until the
+ * result is known, the read and all later entries are buffered.
  */
 public final class HistorySplitter implements OpSink, Closeable {
 

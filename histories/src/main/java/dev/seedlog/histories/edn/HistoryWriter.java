@@ -12,8 +12,8 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes a history with one operation a line. The keys of maps have a fixed order, so equal histories have equal bytes.
- * Pairs are vectors, so that other checkers can read them.
+ * Writes a history as EDN, one entry per line. Map keys have a fixed order, so equal histories produce identical files.
+ * Pairs are written as vectors, so that external checkers can read them.
  */
 public final class HistoryWriter implements OpSink, Closeable {
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts an entry to the maps, lists and keywords of the notation. Each map has its keys in a fixed order. */
+/** Converts a history entry to EDN maps, lists and keywords. Map keys are in a fixed order. */
 final class OpEncoder {
 
     private OpEncoder() {

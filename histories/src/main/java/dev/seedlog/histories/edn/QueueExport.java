@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rewrites the history of one share group as that of a queue, for Jepsen's total-queue. Each sent record is an
- * :enqueue, each delivery a :dequeue, and the final fetches are one :drain. Values are only unique in their partition,
- * so the elements are new numbers. Each operation has a process of its own.
+ * Converts one share group's history to a queue history for Jepsen's total-queue checker. Each sent record becomes an
+ * :enqueue, each delivery becomes a :dequeue, and the final fetches become a single :drain. Record values are unique
+ * only within a partition, so queue elements are given new numbers. Each operation gets its own process.
  *
- * <p>An :enqueue is :info if the group need not deliver its record, which may be deleted or below the start offset.
+ * <p>An :enqueue completes as :info if the group is not required to deliver the record, because the record may have
+ * been deleted or may be below the start offset.
  */
 final class QueueExport {
 
@@ -130,7 +131,7 @@ final class QueueExport {
         }
     }
 
-    /** Writes an operation that begins and succeeds at the time of an entry. */
+    /** Writes an operation that starts and succeeds at the time of an entry. */
     private void complete(Op at, F f, OpValue result, Extras extras) {
         out.accept(new Op(0, at.timeNanos(), processes, OpType.INVOKE, f, OpValue.NIL, Extras.NONE));
         out.accept(new Op(0, at.timeNanos(), processes++, OpType.OK, f, result, extras));

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the values of share groups from and to the notation. */
+/** Converts share group operation values to and from EDN. */
 final class ShareValues {
 
     private static final long NONE = -1;

@@ -2,7 +2,7 @@ package dev.seedlog.histories.edn;
 
 import java.io.IOException;
 
-/** A file that is not a valid history. */
+/** Thrown when a file is not a valid history. */
 public final class UnreadableHistoryException extends IOException {
 
     private static final long serialVersionUID = 1;

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Converts parsed values to the type that the function of their operation needs. */
+/** Converts a parsed EDN value to the value type that the operation's function requires. */
 final class ValueDecoder {
 
     private static final long NONE = -1;

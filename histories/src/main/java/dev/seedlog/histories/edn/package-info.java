@@ -1,5 +1,5 @@
 /**
- * Reads and writes histories as EDN (extensible data notation), one map a line, in the format of Jepsen, Elle and
+ * Reads and writes histories as EDN (extensible data notation), one map per line, in the format of Jepsen, Elle and
  * Knossos.
  */
 @NullMarked

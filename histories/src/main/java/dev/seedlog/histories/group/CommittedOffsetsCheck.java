@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The possible committed offsets of a group in one partition, in their order. */
+/**
+ * Checks a group's offset commits and offset fetches for one partition, by tracking the ordered list of commits that
+ * may have taken effect.
+ */
 final class CommittedOffsetsCheck {
 
     /** After this number of commits, those that were certainly replaced are removed. */
@@ -24,7 +27,7 @@ final class CommittedOffsetsCheck {
         this.violations = violations;
     }
 
-    /** Begins a write. */
+    /** Starts a write. */
     OffsetWrite begin(OffsetWrite write) {
         writes.add(write);
         return write;
@@ -52,8 +55,8 @@ final class CommittedOffsetsCheck {
     }
 
     /**
-     * Whether a write cannot have taken effect after another one: it completed before the other one began, or its
-     * generation had ended, so the coordinator rejected it.
+     * Whether {@code write} cannot have taken effect after {@code other}. Either it completed before {@code other}
+     * started, or its generation had ended by then, so the coordinator would have rejected it.
      */
     private boolean isBefore(OffsetWrite write, OffsetWrite other) {
         return write.isOverBefore(other) || write.isOfEarlierGeneration(other)

@@ -13,11 +13,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owners of partitions in a group that has members of the consumer protocol (KIP-848), and perhaps classic ones.
+ * Checks exclusive partition ownership in a group that uses the consumer protocol (KIP-848), possibly alongside classic
+ * members.
  *
- * <p>Each member has its own epoch, which says nothing about other members. A member may also be fenced without
- * knowing it. But a successful commit proves that its sender was still a member. The member then owned its partitions
- * from their assignment to the start of that commit, and no other member may have owned them in that time.
+ * <p>Each member has its own epoch, which says nothing about other members, and a member may be fenced without knowing
+ * it. However, a successful offset commit proves that the sender was still a member. That member therefore owned its
+ * partitions from their assignment until the commit started, and no other member may have owned them during that
+ * period.
  */
 final class EpochOwnership {
 
@@ -29,7 +31,7 @@ final class EpochOwnership {
     private final Map<String, Member> members = new HashMap<>();
     private final Map<Long, Deque<Tenure>> tenures = new HashMap<>();
 
-    /** A member since its last join. */
+    /** The state of a member since it last joined. */
     private static final class Member {
         private final String id;
         private final boolean isClassic;
@@ -46,13 +48,13 @@ final class EpochOwnership {
         }
     }
 
-    /** The time in which a member owned a partition. */
+    /** A period during which a member owned a partition. */
     private static final class Tenure {
         private final Member member;
         private final long key;
         private final long since;
         private final boolean isProvable;
-        /** Whether the member began at the committed offset, and did not keep an earlier position. */
+        /** Whether the member started at the committed offset, and did not keep an earlier position. */
         private final boolean isResumed;
         private long provenUntil = -1;
 
@@ -65,11 +67,11 @@ final class EpochOwnership {
         }
     }
 
-    /** A member revoked a partition in this epoch. */
+    /** The epoch in which a member revoked a partition. */
     private record Revocation(long epoch, long index) {
     }
 
-    /** A commit, with the state of its member at its start. */
+    /** An offset commit, with the member's state at the time the commit started. */
     final class Commit {
         private final OpValue.Offsets value;
         private final long invokedAt;
@@ -132,7 +134,7 @@ final class EpochOwnership {
         member(memberId).hasLostHeartbeat = true;
     }
 
-    /** A member has these partitions. Each generation of a classic member begins new tenures. */
+    /** Records a member's assignment. For a classic member, each generation starts new ownership periods. */
     void assigned(OpValue.Membership value, long index) {
         Member member = member(value.member());
         if (!member.isClassic && value.generation() < member.epoch) {
@@ -153,7 +155,7 @@ final class EpochOwnership {
         }
     }
 
-    /** A member gave up partitions, or has lost them. */
+    /** A member revoked partitions, or has lost them. */
     void revoked(OpValue.Membership value, boolean isLost, long index) {
         Member member = member(value.member());
         for (long key : requireNonNull(value.keys())) {
@@ -164,7 +166,7 @@ final class EpochOwnership {
         }
     }
 
-    /** Begins a commit. */
+    /** Starts a commit. */
     Commit committing(OpValue.Offsets value, long index) {
         return new Commit(value, index);
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.histories.group;
 
-/** The anomalies of consumer groups. */
+/** The names of the anomalies that the consumer group checker reports. */
 public final class GroupAnomaly {
 
     /** Two members own a partition in the same generation, or with the consumer protocol at the same time. */

@@ -16,21 +16,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks consumer groups of the classic protocol:
+ * Checks consumer groups that use the classic protocol:
  * <ul>
  * <li>the generation of a member never decreases;
  * <li>a partition has one owner in a generation;
- * <li>after a member has joined a later generation, offset commits of earlier ones fail;
+ * <li>after a member has joined a later generation, offset commits from earlier generations fail;
  * <li>a committed offset decreases only after a reset, or when an earlier commit with an unknown outcome takes effect
  * late;
  * <li>OffsetFetch returns an offset that may have been the last committed one.
  * </ul>
  *
- * <p>After the first :group-join, a group has members with epochs of their own. {@link EpochOwnership} then replaces
- * the first three checks, and offsets only have to increase from one proven owner to the next.
+ * <p>After the first :group-join, which indicates the consumer protocol, each member has its own epoch.
+ * {@link EpochOwnership} then replaces the first three checks, and offsets only have to increase from one proven owner
+ * to the next.
  *
- * <p>A member reports its partitions with :group-assign and gives them up with :group-revoke. Generations begin again
- * after a group was deleted. When faults exceed the budget, a coordinator may lose its data, so groups are not checked
+ * <p>A member reports its partitions with :group-assign and releases them with :group-revoke. Generations restart after
+ * a group is deleted. Once a run exceeds the fault budget, a coordinator may lose its data, so groups are not checked
  * from then on.
  */
 public final class GroupChecker implements OpSink {
@@ -56,7 +57,7 @@ public final class GroupChecker implements OpSink {
         }
     }
 
-    /** An open operation with the offsets that it commits. A commit may already have an old generation. */
+    /** A pending operation and the offsets that it commits. The commit's generation may already be stale. */
     private record Open(Op op, Map<Long, OffsetWrite> writes, long overtakenAt,
             EpochOwnership.@Nullable Commit byEpoch) {
 

@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The generations of a group with their members and partitions. They begin again after the group was deleted. */
+/**
+ * Tracks a group's generations, with the members and partition assignments of each. Generations restart after the group
+ * is deleted.
+ */
 final class GroupLife {
 
     /** The last assignment of a member. */
@@ -50,7 +53,7 @@ final class GroupLife {
         this.violations = violations;
     }
 
-    /** Begins the generations again. */
+    /** Restarts the generations. */
     void begin() {
         members.clear();
         owners.clear();
@@ -86,7 +89,7 @@ final class GroupLife {
         }
     }
 
-    /** A member gave up partitions. */
+    /** A member revoked partitions. */
     void revoked(OpValue.Membership value) {
         Member member = members.get(value.member());
         if (member != null) {
@@ -109,8 +112,9 @@ final class GroupLife {
     }
 
     /**
-     * The entry in which any member joined a later generation, or -1. If that was before this member got its
-     * generation, the other one must still be there: otherwise, the generations may have begun again.
+     * The index of the entry in which any member joined a later generation, or -1. A join from before this member's
+     * assignment counts only if the other member is still in the group, because the generations may otherwise have
+     * restarted.
      */
     long overtakenAt(String memberId, long generation) {
         long since = assignedAt(memberId, generation);

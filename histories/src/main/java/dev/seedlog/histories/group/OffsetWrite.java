@@ -1,11 +1,11 @@
 package dev.seedlog.histories.group;
 
-/** A write, or an attempted one, to the committed offset of a group in a partition. */
+/** A successful or attempted write to a group's committed offset for one partition. */
 final class OffsetWrite {
 
     /** No offset is committed. */
     static final long NOTHING = -1;
-    /** Instead of a generation: the group is deleted, and its generations begin again. */
+    /** A special generation value, meaning that the group is deleted and its generations restart. */
     static final long NEW_LIFE = -2;
     /** The end of a write with an unknown outcome. */
     private static final long OPEN = Long.MAX_VALUE;
@@ -17,7 +17,7 @@ final class OffsetWrite {
     private long returnedAt = OPEN;
 
     /**
-     * Begins a write.
+     * Starts a write.
      *
      * @param offset the offset, or {@link #NOTHING}
      * @param generation the generation of the member that commits, -1 without a member, or {@link #NEW_LIFE}
@@ -54,17 +54,19 @@ final class OffsetWrite {
         return returnedAt;
     }
 
-    /** Whether this write completed before the other one began. */
+    /** Whether this write completed before the other write started. */
     boolean isOverBefore(OffsetWrite other) {
         return returnedAt < other.invokedAt;
     }
 
-    /** Whether both are commits of members, and the generation of this one had ended when the other one's began. */
+    /**
+     * Whether both writes are member commits, and this write's generation ended before the other generation started.
+     */
     boolean isOfEarlierGeneration(OffsetWrite other) {
         return byMember && other.byMember && generation >= 0 && generation < other.generation;
     }
 
-    /** Whether generations may have begun again with this write, between two other writes. */
+    /** Whether generations may have restarted with this write, between two other writes. */
     boolean mayPart(OffsetWrite earlier, OffsetWrite later) {
         return generation == NEW_LIFE && returnedAt > earlier.invokedAt && invokedAt < later.returnedAt;
     }

@@ -3,9 +3,9 @@ package dev.seedlog.histories.lists;
 import java.util.List;
 
 /**
- * The kinds of dependency cycles by Elle's names, the worst first. A cycle begins with an edge of one type and
- * continues with edges of some types. Only the second half uses real-time edges; it is searched if the first half finds
- * nothing.
+ * The kinds of dependency cycles, named as in Elle and ordered from most to least severe. Each kind specifies the type
+ * of the cycle's first edge and the types allowed for the remaining edges. The {@code *_REALTIME} kinds also allow
+ * real-time edges, and are searched for only if no other kind is found.
  */
 enum CycleKind {
     /** Only write-write edges. */

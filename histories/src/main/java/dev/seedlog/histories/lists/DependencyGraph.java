@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The dependencies between transactions, which are numbers here. An edge may have several types. */
+/**
+ * The dependency graph between transactions, which are identified by number. An edge may have several dependency types.
+ */
 final class DependencyGraph {
 
     /** Write-write: the second transaction's append is after the first one's. */
@@ -21,7 +23,7 @@ final class DependencyGraph {
     static final int WR = 2;
     /** Read-write: the first transaction read the list before the second one appended to it. */
     static final int RW = 4;
-    /** Real time: the second transaction began after the first one had completed. */
+    /** Real time: the second transaction started after the first one had completed. */
     static final int REALTIME = 8;
     /** The edges that follow from the lists. */
     static final int DATA = WW | WR | RW;

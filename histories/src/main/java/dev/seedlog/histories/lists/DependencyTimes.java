@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The real-time order of transactions. Of the completed transactions it keeps only the latest ones: all earlier ones
- * precede a new transaction through them. So each transaction has at most as many edges as there are clients.
+ * Computes the real-time ordering edges between transactions. A new transaction gets edges only from the most recently
+ * completed transactions, because earlier transactions precede it transitively. Each transaction therefore has at most
+ * as many incoming edges as there are clients.
  */
 final class DependencyTimes {
 
@@ -22,7 +23,7 @@ final class DependencyTimes {
     private final Map<Long, List<Long>> before = new LinkedHashMap<>();
     private final List<Edge> edges = new ArrayList<>();
 
-    /** Begins a transaction, after all that have completed. */
+    /** Starts a transaction, ordering it after all completed transactions. */
     void invoked(long transaction) {
         before.put(transaction, List.copyOf(front));
     }
@@ -34,7 +35,7 @@ final class DependencyTimes {
         front.add(transaction);
     }
 
-    /** The outcome is unknown: the transaction may have taken effect at any time since it began, or not at all. */
+    /** The outcome is unknown: the transaction may have taken effect at any time since it started, or not at all. */
     List<Long> ended(long transaction) {
         List<Long> all = before.remove(transaction);
         requireNonNull(all).forEach(from -> edges.add(new Edge(from, transaction)));

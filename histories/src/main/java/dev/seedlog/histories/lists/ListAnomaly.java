@@ -1,6 +1,6 @@
 package dev.seedlog.histories.lists;
 
-/** The anomalies of transactions on lists, by Elle's names. {@link CycleKind} describes the cycles. */
+/** The names of list-append anomalies, following Elle. {@link CycleKind} describes the cycle anomalies. */
 public final class ListAnomaly {
 
     /** A transaction read a list that does not fit its own earlier reads and appends. */

@@ -21,8 +21,8 @@ import java.util.Set;
 /**
  * Checks strict serializability of transactions that append to lists and read them, as Elle does (Kingsbury and Alvaro,
  * "Elle", VLDB 2020, sections 4 and 5). The reads show the order of the appended values, and that order shows the
- * dependencies between transactions. Together with the real-time order, they must have no cycle. Only the worst cycle
- * of each component is reported.
+ * dependencies between transactions. Together with the real-time order, the dependencies must not form a cycle. Only
+ * the most severe cycle in each strongly connected component is reported.
  */
 public final class ListAppendChecker implements OpSink {
 

@@ -23,7 +23,9 @@ final class ReadCheck {
         this.lists = lists;
     }
 
-    /** The state of a list that a transaction must read. If the beginning is unknown, these are its last values. */
+    /**
+     * The list contents that a transaction must read. If the start of the list is unknown, only the expected suffix.
+     */
     private record Expected(boolean whole, List<Long> values) {
 
         Expected with(long value) {

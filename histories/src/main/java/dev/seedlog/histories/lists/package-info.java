@@ -1,4 +1,4 @@
-/** Checks transactions on lists, as Elle does: the reads show the order of the transactions. */
+/** Checks list-append transactions as Elle does, by inferring the transaction order from the values read. */
 @NullMarked
 package dev.seedlog.histories.lists;
 

@@ -1,6 +1,6 @@
 package dev.seedlog.histories.partitionlog;
 
-/** The anomalies of partition logs, by Jepsen's names where there are any. */
+/** The names of partition log anomalies, following Jepsen where possible. */
 public final class Anomaly {
 
     /** A lost record: it was acknowledged or read, and is missing without having been deleted or compacted. */

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds lost records: records that were acknowledged or read, and are missing at the end without having been deleted or
- * compacted. The reads at the end of the run show this best.
+ * compacted. The final reads of a run provide the best evidence.
  */
 final class Durability {
 

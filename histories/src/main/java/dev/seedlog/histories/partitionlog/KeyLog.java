@@ -32,7 +32,7 @@ final class KeyLog {
     private final int key;
     private final Violations violations;
 
-    /** Offsets that a consumer skipped between two entries, and the anomaly if one of them had a record. */
+    /** Offsets that a consumer skipped between two history entries, and the anomaly to report if any held a record. */
     record Gap(String anomaly, long from, long to, long before, long by) {
     }
 

@@ -5,7 +5,10 @@ import java.util.Collections;
 import java.util.NavigableSet;
 import org.jspecify.annotations.Nullable;
 
-/** The records of a partition, as far as its sends and polls show them at the end of a history. Times are indexes. */
+/**
+ * What the sends and polls of a complete history reveal about a partition's records. Times are expressed as history
+ * entry indexes.
+ */
 public final class KnownRecords {
 
     private final KeyLog log;

@@ -50,7 +50,7 @@ record LogVerdict(KeyLog log) {
             Sent sent = fact.sent;
             // A value that may be in the log twice may also have an earlier, unknown offset.
             boolean firstPlace = fact.offset == count++ || sent.isUnique();
-            // Without an epoch, a request that the producer has given up cannot be fenced, so it may be appended later.
+            // Without an epoch, an abandoned produce request cannot be fenced, so it may be appended later.
             boolean straggler = sent.outcome == Outcome.UNKNOWN && !sent.producer.idempotent();
             Fact first = places.putIfAbsent(sent, fact);
             if (first != null && sent.isUnique() && !mayBeRetried(first.offset, fact)) {

@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds each {@link Anomaly} in the sends and polls of a history, as far as the profiles of the partition and the
- * producer forbid it. It gets the entries one by one, does not store them, and needs O(n log n).
+ * Checks a history's sends and polls for each {@link Anomaly} that the partition and producer settings (profiles)
+ * forbid. Processes entries one at a time without storing them, in O(n log n) time.
  *
- * <p>The checker does not search for a valid order, because the offsets reveal it. Each value is unique, and each
- * acknowledged send or poll gives a {@link Fact}: this value is at this offset. An anomaly is a contradiction among
- * facts:
+ * <p>The checker does not need to search for a valid order, because the offsets reveal it. Every value is unique, so
+ * each acknowledged send or poll establishes a {@link Fact}: this value is at this offset. An anomaly is a
+ * contradiction between facts:
  *
  * <pre>
  * the send of a is acknowledged at 4, and a poll finds b at 4       inconsistent-offsets
@@ -33,13 +33,14 @@ import java.util.TreeMap;
  * the send of a has failed for certain, and a poll finds a          G1a
  * </pre>
  *
- * <p>A send with an unknown outcome gives no fact, so its value may be found or not.
+ * <p>A send with an unknown outcome establishes no fact, so its value may or may not appear.
  *
- * <p>Beyond the fault budget, acknowledged records may be lost. Then each response is checked by itself, and only the
- * final reads are checked as a log.
+ * <p>A run that exceeds the fault budget may lose acknowledged records. In that case each response is checked in
+ * isolation, and only the final reads are checked as a log.
  *
- * <p>The order of the entries is their time. A recorder writes an invocation before the request and a completion after
- * the response. So if an operation ends before another one begins, this was the real order.
+ * <p>The order of the entries serves as the clock. The recorder writes an invocation before the request is sent and a
+ * completion after the response arrives. If one operation completes before another starts in the history, the same was
+ * true in real time.
  */
 public final class PartitionLogChecker implements OpSink {
 

@@ -26,7 +26,7 @@ final class PollCheck {
     /** Whether a consumer group decides on partitions and positions. */
     private boolean subscribed;
 
-    /** The next offset in a partition, and the entry that shows it. */
+    /** A consumer's next offset in a partition, and the history entry that established it. */
     private record Position(long next, long by) {
     }
 

@@ -3,7 +3,10 @@ package dev.seedlog.histories.partitionlog;
 import dev.seedlog.histories.ProducerProfile;
 import org.jspecify.annotations.Nullable;
 
-/** A value of a partition and its send. It exists from the first entry that names it, which may be a read. */
+/**
+ * Tracks one record value in a partition and the send that produced it. Created for the first history entry that
+ * mentions the value, which may be a read.
+ */
 final class Sent {
 
     /** The outcome for the producer. Only consumers with read_uncommitted may read an aborted value. */

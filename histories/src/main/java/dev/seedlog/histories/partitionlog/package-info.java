@@ -1,4 +1,4 @@
-/** Finds records that were lost, duplicated, reordered or skipped. Begin with {@code PartitionLogChecker}. */
+/** Finds records that were lost, duplicated, reordered or skipped. Start with {@code PartitionLogChecker}. */
 @NullMarked
 package dev.seedlog.histories.partitionlog;
 

@@ -172,7 +172,9 @@ final class LinearizationSearch {
                 .mapToObj(frame -> events.access((int) frames[frame * (HEADER + words) + 3])).toList();
     }
 
-    /** The operations on a register as numbers, in the order of their completions. Each has a slot while it is open. */
+    /**
+     * The operations on a register, encoded as numbers and ordered by completion. Each pending operation has a slot.
+     */
     private static final class RegisterEvents {
         private final List<Access> accesses;
         private final int[] slotOf;
@@ -267,7 +269,7 @@ final class LinearizationSearch {
         }
     }
 
-    /** A set of states, as numbers. */
+    /** A set of search states, encoded as numbers. */
     private static final class Situations {
         private final int stride;
         private long[] table;

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Checks that registers with reads, writes and compare-and-sets are linearizable: there must be an order of the
  * operations that explains all reads, in which each operation takes effect between its invocation and its completion. A
  * register is empty at first. If a history has several registers, {@link Extras#KEY} names them, and each is checked
- * alone.
+ * independently.
  *
- * <p>If all values written to a register differ, this takes O(n log n). Otherwise it needs a search, which may end
- * without a result. A violation names the first impossible operation, and has the longest valid order before it.
+ * <p>If all values written to a register differ, the check takes O(n log n). Otherwise it needs a search, which may be
+ * inconclusive. A violation names the first impossible operation, and includes the longest valid order before it.
  */
 public final class RegisterChecker implements OpSink {
 

@@ -12,13 +12,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizes a register to which no value is written twice, in O(n log n). The write of a value and all reads of it are
- * adjacent, as one block. A compare-and-set joins the block of the value that it expected with the block of the value
- * that it wrote. Block A must be before B if A's earliest completion is before B's latest invocation. Unless B must
- * also be before A, the smaller of these two times is then smaller in A. So if any order of the blocks is valid, the
- * order by that time is.
+ * Finds a linearization in O(n log n) time for a register whose written values are all unique.
  *
- * <p>After Gibbons and Korach, Testing Shared Memories, 1997, who describe it for reads and writes.
+ * <p>In any linearization, the write of a value and all reads of that value form a contiguous block. A compare-and-set
+ * merges the block of its expected value with the block of its new value. Block A must precede block B if A's earliest
+ * completion is before B's latest invocation. Define a block's sort key as the minimum of its earliest completion and
+ * its latest invocation. If A must precede B, and B need not also precede A, then A has the smaller key. So if any
+ * order of the blocks is valid, the order by key is valid.
+ *
+ * <p>Based on Gibbons and Korach, Testing Shared Memories, 1997, which describes the algorithm for reads and writes.
  */
 final class UniqueValues {
 
@@ -38,7 +40,7 @@ final class UniqueValues {
         }
     }
 
-    /** Operations that follow each other immediately. */
+    /** Operations that must be contiguous in a linearization. */
     private static final class Block {
         private final List<Access> order = new ArrayList<>(1);
         private long earliestReturn = Access.NEVER;

@@ -4,21 +4,21 @@ import dev.seedlog.histories.OpType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation that took effect, or may have, between two entries.
+ * A share group operation, with the range of history entries within which it took effect or may have taken effect.
  *
  * @param from the entry before which it had no effect
  * @param to the entry after which it had none; {@link #NEVER} if its outcome is unknown
  * @param fromNanos the time before which it had no effect
- * @param endNanos the time of its completion, also of one with an unknown outcome
+ * @param endNanos the completion time, even if the outcome is unknown
  * @param member the member id, or empty
  * @param broker the id of the broker that got it, or -1
- * @param session its share session, if the client shows that
+ * @param session the share session, if the client exposes it
  */
 record Call(long from, long to, long fromNanos, long endNanos, String member, long broker, @Nullable Session session) {
 
     static final long NEVER = Long.MAX_VALUE;
 
-    /** A share session. Its end releases all of its records, and the client may learn of that late or never. */
+    /** A share session. Closing a session releases all of its records, which the client may learn late or never. */
     static final class Session {
 
         /** The invocation of its last successful request. The session had not ended before that. */
@@ -30,7 +30,7 @@ record Call(long from, long to, long fromNanos, long endNanos, String member, lo
         return to != NEVER;
     }
 
-    /** Whether it had ended when the other one began. */
+    /** Whether this call ended before the other call started. */
     boolean precedes(Call other) {
         return to < other.from;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Checks the deliveries and acknowledgements of one record. Responses may overtake each other, so the delivery counts
+ * Checks the deliveries and acknowledgements of one record. Responses may arrive out of order, so the delivery counts
  * give the order of the acquisitions.
  */
 record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
@@ -124,7 +124,7 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
         }
     }
 
-    /** Whether a delivery was released, or followed by another one, before an acknowledgement began. */
+    /** Whether a delivery was released, or followed by another one, before an acknowledgement started. */
     private boolean hasEnded(Delivered delivery, Call ack) {
         return evidence.isSameState(delivery.call(), ack) && (hasAck(delivery.call(), AckType.RELEASE,
                 release -> delivery.call().precedes(release) && release.precedes(ack))

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a history shows about a share partition, and the questions that several checks ask. A "may" is true unless
- * the history rules it out.
+ * Everything that a history reveals about a share partition, with queries that several checks share. The {@code may...}
+ * methods return true unless the history rules the possibility out.
  *
  * @param times the times of some entries, by index
  */
@@ -64,8 +64,9 @@ record Evidence(SharePartitionHistory partition, KnownRecords log, Reloads reloa
     }
 
     /**
-     * A lost fetch may arrive at any time. Without a bound, a few of them would excuse the loss of all later records.
-     * So one counts only if its client gave up less than a lock's duration before the record was sent.
+     * Whether the record may have reached the delivery limit. A lost fetch may arrive at any time, so without a bound a
+     * few lost fetches would excuse the loss of all later records. A lost fetch therefore counts only if its client
+     * abandoned it no earlier than one lock duration before the record was sent.
      */
     private boolean mayBeAtLimit(RecordLife life, long sentAt, long since, long until) {
         Map.Entry<Long, Long> sent = times.floorEntry(sentAt);

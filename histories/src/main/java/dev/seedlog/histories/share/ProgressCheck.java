@@ -12,8 +12,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the start offset of a share partition. It never decreases, no record below it is delivered, and it passes only
- * finished records. A reset begins all of this again.
+ * Checks a share partition's start offset. The start offset must never decrease, may advance only past finished
+ * records, and no record below it may be delivered. The checks start over after an offset reset.
  */
 final class ProgressCheck {
 
@@ -110,7 +110,8 @@ final class ProgressCheck {
             }
         }
         checkedBelow = Math.max(checkedBelow, start.offset());
-        // A broker persists a start offset that the log has moved only with the next acknowledgement.
+        // If the log's start has advanced the start offset, the broker persists that only with the next
+        // acknowledgement.
         if (start.isFinal() && start.lag() > 0 && !hasUnfinished && !evidence.log().mayLackRecords()) {
             evidence.report(ShareAnomaly.LAG, Finding.NO_OFFSET, "the lag is " + start.lag() + " at the end",
                     call.to());

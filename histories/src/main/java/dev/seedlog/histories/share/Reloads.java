@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The times in which the state of a partition may have been loaded again. Acquisitions are not persisted, so a reload
- * forgets locks and the last rise of delivery counts. Until a reload ends, a deposed leader or coordinator may also
- * respond from its old state.
+ * Tracks the periods in which a share partition's state may have been reloaded. Acquisitions are not persisted, so a
+ * reload loses the acquisition locks and the latest delivery count increments. Until a reload ends, a deposed leader or
+ * coordinator may also respond from its stale state.
  */
 final class Reloads {
 

@@ -1,6 +1,6 @@
 package dev.seedlog.histories.share;
 
-/** The anomalies of share groups. */
+/** The names of the anomalies that the share group checker reports. */
 public final class ShareAnomaly {
 
     /** A delivered value was never sent, was rejected, or is not the one that the log has at its offset. */

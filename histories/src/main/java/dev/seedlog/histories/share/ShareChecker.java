@@ -21,20 +21,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * Finds each {@link ShareAnomaly} in the operations of share groups (KIP-932).
+ * Checks the share group operations (KIP-932) in a history for each {@link ShareAnomaly}.
  *
- * <p>A client sees little of a share partition. A lock expires without notice, a lost response has still raised
- * delivery counts, and a new leader forgets all locks. So each operation becomes a {@link Call}, the time in which it
- * may have had its effect, and a check reports only what no order of these effects explains. For example, two
- * deliveries of a record within one lock's duration are an anomaly only if all of this holds:
+ * <p>Clients can observe little of a share partition's state. Locks expire without notice, a fetch increments delivery
+ * counts even if its response is lost, and a new leader forgets all locks. Each operation is therefore modeled as a
+ * {@link Call}, the interval in which it may have taken effect, and an anomaly is reported only if no ordering of those
+ * effects explains the history. For example, two deliveries of a record within one lock duration are an anomaly only if
+ * all of the following hold:
  * <ul>
- * <li>the first member sent no release before the second response;
- * <li>a later response shows that its session was still open;
- * <li>no reload and no reset can lie between them.
+ * <li>the first member did not send a release before the second response;
+ * <li>a later response shows that the first member's session was still open;
+ * <li>no state reload or offset reset could have occurred between the deliveries.
  * </ul>
  *
- * <p>Later entries can explain earlier ones, so the checks run at the end. Operations after the faults have exceeded
- * their budget are ignored.
+ * <p>Later entries can explain earlier entries, so the checks run at the end of the history. Operations that occur
+ * after the run has exceeded the fault budget are ignored.
  */
 public final class ShareChecker implements OpSink {
 
@@ -191,7 +192,10 @@ public final class ShareChecker implements OpSink {
         return violations;
     }
 
-    /** The groups with a partition whose end {@link #summary} could not check, for lack of a final :share-offsets. */
+    /**
+     * The groups with a partition whose end {@link #summary} could not check, because the final :share-offsets is
+     * missing.
+     */
     public List<String> undrained() {
         return List.copyOf(undrained);
     }

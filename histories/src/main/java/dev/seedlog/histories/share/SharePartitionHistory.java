@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The operations of one group on one partition. Lists are in the order of completion. Failed ones are left out. */
+/** One share group's operations on one partition, listed in completion order. Failed operations are omitted. */
 final class SharePartitionHistory {
 
     final ShareValue.Profile profile;

@@ -1,6 +1,6 @@
 /**
  * Checks share groups (KIP-932): the content of deliveries, locks, delivery counts, acknowledgements and start offsets.
- * Begin with {@link dev.seedlog.histories.share.ShareChecker}.
+ * Start with {@link dev.seedlog.histories.share.ShareChecker}.
  */
 @NullMarked
 package dev.seedlog.histories.share;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Searches for a possible order of the commits. A transaction commits after those that it read from, after its commit
- * was requested, and before a consumer reads its records or its producer gets the response. So the earliest possible
- * commit follows from the transactions that it read from, without edges for the real-time order. The time is linear in
- * the number of transactions and of reads between them.
+ * Checks that transaction commits can be put in a valid order. A transaction commits after the transactions that it
+ * read from, after its commit was requested, and before a consumer reads its records or its producer receives the
+ * response. The earliest possible commit time can therefore be computed from the read dependencies, without real-time
+ * edges. The running time is linear in the number of transactions and read dependencies.
  */
 final class CommitOrder {
 

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The offsets that transactions consumed for their groups. Those of committed transactions must not overlap. */
+/**
+ * Tracks the offset ranges that transactions consumed for their groups, and checks that the ranges of committed
+ * transactions do not overlap.
+ */
 final class ConsumedRanges {
 
     /**

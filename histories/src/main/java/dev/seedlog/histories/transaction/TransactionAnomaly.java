@@ -1,11 +1,11 @@
 package dev.seedlog.histories.transaction;
 
-/** The anomalies of transactions, by the names of Jepsen and Adya where there are any. */
+/** The names of transaction anomalies, following Jepsen and Adya where possible. */
 public final class TransactionAnomaly {
 
     /** Transactions read from each other in a cycle. */
     public static final String G1C = "G1c";
-    /** A transaction read from one that began after it had committed, directly or indirectly. */
+    /** A transaction read from one that started after it had committed, directly or indirectly. */
     public static final String G1C_REALTIME = "G1c-realtime";
     /** A record was read before the commit of its transaction was requested. */
     public static final String UNCOMMITTED_READ = "uncommitted-read";

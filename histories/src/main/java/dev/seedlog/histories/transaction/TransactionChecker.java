@@ -19,18 +19,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks transactions that send to partitions and poll them. The guarantees for read_committed consumers:
+ * Checks transactions that send to partitions and poll them. Verifies these guarantees for read_committed consumers:
  * <ul>
- * <li>there is an order of the commits in which each transaction is after those that it read from, and which fits the
- * real-time order;
+ * <li>there is an order of the commits in which each transaction follows the transactions that it read from, and which
+ * is consistent with the real-time order;
  * <li>no record is read before the commit of its transaction was requested;
  * <li>if one record of a transaction is visible, all are, even if the producer got no response to its commit;
  * <li>the offsets that committed transactions consumed for a group do not overlap.
  * </ul>
  *
- * <p>A {@code :txn} or {@code :send} is a transaction if its partitions allow them. Without profiles, a {@code :send}
- * is one if it has several records, as in Jepsen's workload. The checker stores nothing until the first transaction
- * begins, so other histories cost no time.
+ * <p>A {@code :txn} or {@code :send} counts as a transaction if its partitions allow transactions. If the history has
+ * no partition profiles, a {@code :send} counts as a transaction if it has several records, as in Jepsen's workload.
+ * The checker stores nothing until the first transaction starts, so it adds no overhead to histories without
+ * transactions.
  */
 public final class TransactionChecker implements OpSink {
 

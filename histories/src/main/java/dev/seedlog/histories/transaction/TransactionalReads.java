@@ -3,7 +3,7 @@ package dev.seedlog.histories.transaction;
 import dev.seedlog.histories.KeyProfile;
 import org.jspecify.annotations.Nullable;
 
-/** The records that consumers have read from a transactional partition, to find missing ones. */
+/** Tracks the records that consumers have read from a transactional partition, in order to detect missing records. */
 final class TransactionalReads {
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -42,7 +42,7 @@ final class TransactionalReads {
         }
     }
 
-    /** A final read began. */
+    /** A final read started. */
     void readAtLast(long invokedAt) {
         finalFrom = Math.min(finalFrom, invokedAt);
     }

@@ -3,7 +3,7 @@ package dev.seedlog.histories.transaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An operation that sends records, with or without a transaction. Times are indexes of entries. */
+/** An operation that sends records, with or without a transaction. Times are expressed as history entry indexes. */
 final class Txn {
 
     /** A record of the operation. */
@@ -61,7 +61,7 @@ final class Txn {
     private long committedBy = NEVER;
 
     /**
-     * Begins an operation.
+     * Starts an operation.
      *
      * @param atomic whether its records become visible together
      */

@@ -1,6 +1,6 @@
 /**
- * Checks transactions on partitions: whether they are atomic, and in an order that explains their reads. Single records
- * are checked in {@code partitionlog}. Begin with {@link dev.seedlog.histories.transaction.TransactionChecker}.
+ * Checks that Kafka transactions are atomic and can be ordered consistently with their reads. Individual records are
+ * checked in {@code partitionlog}. Start with {@link dev.seedlog.histories.transaction.TransactionChecker}.
  */
 @NullMarked
 package dev.seedlog.histories.transaction;
