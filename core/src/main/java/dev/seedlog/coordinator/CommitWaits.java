@@ -6,7 +6,7 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import java.util.function.LongSupplier;
 
-/** Measures the time from coordinators' decisions to their commit, which Kafka calls the time in purgatory. */
+/** Measures how long coordinator writes wait to be committed, which Kafka reports as event purgatory time. */
 final class CommitWaits implements CommitTimes.Listener {
 
     private static final double MS_PER_MICRO = 1e-3;

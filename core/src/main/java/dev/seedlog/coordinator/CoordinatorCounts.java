@@ -5,7 +5,7 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import dev.seedlog.metric.MetricValue;
 
-/** The coordinators of a shard by state, and the times that they took to load. */
+/** Collects metrics for a shard's coordinators: how many are in each state, and how long they took to load. */
 final class CoordinatorCounts {
 
     private long loading;

@@ -6,9 +6,9 @@ import dev.seedlog.record.Codecs;
 import dev.seedlog.record.RecordReader;
 
 /**
- * Starts the loads of the coordinators of an internal topic on one shard. They share one buffer.
+ * Starts log loading for the partitions of one internal topic on a shard. All loads share a single read buffer.
  *
- * @param <T> the machine's records
+ * @param <T> the state machine's record type
  */
 final class CoordinatorLoader<T> {
 
@@ -26,7 +26,7 @@ final class CoordinatorLoader<T> {
         this.loadBytes = loadBytes;
     }
 
-    /** Begins to replay a log into a target. */
+    /** Starts replaying a log into a target. */
     LogLoad<T> begin(PartitionLog log, LogLoad.Target<T> target) {
         return new LogLoad<>(log, codec, new RecordReader(codecs), buffer, loadBytes, target);
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The log of a coordinator's machine: a partition of an internal topic, for one leader epoch. */
+/** Adapts an internal topic partition for use as a coordinator's log. An instance lasts for one leader epoch. */
 final class CoordinatorLog<T> implements MachineLog<T> {
 
     /** The largest size of a record without key and value. */

@@ -3,7 +3,7 @@ package dev.seedlog.coordinator;
 import dev.seedlog.record.Compression;
 
 /**
- * The settings for the partitions of coordinators.
+ * Settings for loading and writing the internal topic partitions that store coordinator state.
  *
  * @param compression {@code offsets.topic.compression.codec}
  * @param loadBytes {@code offsets.load.buffer.size}; larger batches are still read completely

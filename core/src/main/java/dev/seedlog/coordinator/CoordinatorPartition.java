@@ -30,12 +30,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The coordinator of a partition that this broker leads, for one leader epoch. */
+/**
+ * Runs the coordinator for one internal topic partition that this broker leads. An instance lasts for one leader epoch.
+ */
 final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
 
-    /** The limit of responses that wait for a commit. Further requests get COORDINATOR_NOT_AVAILABLE. */
+    /** The maximum number of responses waiting for a commit. Additional requests get COORDINATOR_NOT_AVAILABLE. */
     private static final int MAX_PENDING_RESPONSES = 10_000;
     private static final long RETRY_NANOS = 200_000_000;
     /** The interval of attempts to load a corrupt log, which the operator may replace by a copy. */
@@ -282,8 +284,9 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
     }
 
     /**
-     * Confirms the leadership before an error that stops a client. A deposed coordinator may not know the latest epoch
-     * of a producer, or the latest member with an instance id.
+     * Confirms that this broker is still the leader before returning an error that is fatal to the client. A deposed
+     * coordinator could return such an error by mistake, because it may not know a producer's latest epoch or which
+     * member now holds a group instance id.
      */
     private final class CheckedReply<A> implements Reply<A> {
         private final Reply<A> reply;
@@ -313,7 +316,7 @@ final class CoordinatorPartition<T, M extends CoordinatorMachine<T>> {
         }
     }
 
-    /** Applies the records of the log while it is loaded. */
+    /** Applies records to the state machine while the log is being loaded. */
     private final class Replay implements LogLoad.Target<T> {
         @Override
         public void replay(T record, long offset) {

@@ -30,11 +30,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the coordinators on an internal topic. Each partition that this shard leads has its own machine. As in Kafka,
- * the hash of a key (a group, a transactional id or a share partition) selects the partition.
+ * Runs the coordinators for an internal topic. Each partition that this shard leads has its own state machine. As in
+ * Kafka, the hash of the coordinator key (a group id, a transactional id or a share partition) selects the partition.
  *
- * @param <T> the machine's records
- * @param <M> the machine
+ * @param <T> the state machine's record type
+ * @param <M> the state machine type
  */
 public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implements LeadershipListener {
 
@@ -57,8 +57,8 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     /**
      * @param topic the internal topic
      * @param metadata returns the latest metadata
-     * @param machines creates an empty machine
-     * @param codec encodes the machine's records
+     * @param machines creates an empty state machine
+     * @param codec encodes the state machine's records
      */
     public CoordinatorRuntime(String topic, Supplier<MetadataImage> metadata, Supplier<M> machines,
             RecordCodec<T> codec, ShardEnv env, Codecs codecs, CoordinatorLogSettings logs,
@@ -157,9 +157,10 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
     }
 
     /**
-     * Deletes the records that snapshots had replaced at the last call. It is for a topic that is not compacted.
+     * Deletes the records that snapshots had already superseded at the time of the previous call. Intended for an
+     * internal topic that is not compacted.
      *
-     * @param firstNeededOffset reads the offset below which a machine needs no record
+     * @param firstNeededOffset returns the lowest offset that a state machine still needs
      */
     public void prune(Function<M, Command<T, Long>> firstNeededOffset) {
         List.copyOf(led.values()).forEach(partition -> partition.prune(firstNeededOffset));
@@ -170,7 +171,7 @@ public final class CoordinatorRuntime<T, M extends CoordinatorMachine<T>> implem
         led.forEach((number, partition) -> action.accept(number, partition.logStartOffset()));
     }
 
-    /** Passes each coordinator's machine to an action that only reads, such as a report of metrics. */
+    /** Passes each coordinator's state machine to a read-only action, such as metrics reporting. */
     public void forEachMachine(Consumer<M> action) {
         led.values().forEach(partition -> action.accept(partition.machine()));
     }

@@ -4,8 +4,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The buffer for loading partitions of internal topics. One load uses it at a time, so memory does not grow with the
- * number of partitions that a broker takes over.
+ * The shared read buffer for loading internal topic partitions. Only one partition can use the buffer at a time, so
+ * memory usage does not grow with the number of partitions that a broker takes over.
  */
 final class LoadBuffer {
 

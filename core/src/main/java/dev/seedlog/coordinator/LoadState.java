@@ -1,9 +1,9 @@
 package dev.seedlog.coordinator;
 
-/** The states of loading a partition. */
+/** The progress of loading a coordinator's state from its partition. */
 enum LoadState {
 
-    /** The log is being read, a bounded part per turn. */
+    /** The log is being read, a bounded amount per event loop iteration. */
     READING,
     /** The log was read completely. */
     LOADED,

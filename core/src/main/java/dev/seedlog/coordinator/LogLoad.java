@@ -26,15 +26,15 @@ import dev.seedlog.wire.WireReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads a partition of an internal topic from start to end, a bounded part per turn. */
+/** Replays an internal topic partition from start to end, processing a bounded amount per event loop iteration. */
 final class LogLoad<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogLoad.class);
 
-    /** The number of bytes per turn. */
+    /** The number of bytes to replay per event loop iteration. */
     private static final int STEP_BYTES = 1_024 * 1_024;
 
-    /** Receives the records in the order of the log. */
+    /** Receives the replayed records in log order. */
     interface Target<T> {
 
         /** A record, perhaps of a transaction. */
@@ -85,7 +85,7 @@ final class LogLoad<T> {
         Invariant.check(state == LoadState.READING, "coordinator-load-once", "read in state " + state);
         try {
             step();
-            // Appends that an earlier leader epoch has queued are written at the end of the turn.
+            // Appends queued in an earlier leader epoch are written at the end of the event loop iteration.
             if (position >= log.queuedEndOffset()) {
                 become(LoadState.LOADED);
             }

@@ -5,8 +5,9 @@ import dev.seedlog.log.file.LogDirectoryOffline;
 import dev.seedlog.replica.leader.PartitionLeader;
 
 /**
- * Deletes the start of a coordinator's log that later snapshots have replaced. A power cut must not keep the deletion
- * and lose the snapshots. So a round only notes the offset and requests a flush, and the next round deletes.
+ * Deletes the prefix of a coordinator's log that newer snapshot records have made redundant. The snapshots must reach
+ * the disk first, or a power failure could preserve the deletion but lose the snapshots. Pruning therefore takes two
+ * rounds: the first remembers the offset and requests a flush, and the second deletes the prefix.
  */
 final class LogPruner {
 

@@ -26,8 +26,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's connections to other brokers. Requests of one API to one broker share a connection. Responses arrive in the
- * order of the requests, so separate connections prevent a marker that waits for replicas from delaying a verification.
+ * Manages a shard's connections to other brokers, with one connection per broker and API. Separate connections avoid
+ * head-of-line blocking: for example, a transaction marker that is waiting for replication does not delay a transaction
+ * verification request.
  */
 public final class BrokerConnections implements BrokerRequests {
 
@@ -67,7 +68,7 @@ public final class BrokerConnections implements BrokerRequests {
         }
     }
 
-    /** Releases the buffers of the responses received in this turn. */
+    /** Releases the buffers of the responses received in this event loop iteration. */
     public void endTurn() {
         buffers.endTurn();
     }
@@ -126,7 +127,7 @@ public final class BrokerConnections implements BrokerRequests {
         }
     }
 
-    /** Handles a response. A malformed one closes the connection and counts as lost. */
+    /** Decodes a broker's response. A malformed response closes the connection and is treated as lost. */
     private record PendingResponse<A extends WireMessage>(Api api, RequestReader<A> responses, Reply<A> reply)
             implements ResponseHandler {
         @Override

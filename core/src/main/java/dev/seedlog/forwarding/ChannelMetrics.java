@@ -6,7 +6,7 @@ import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 import java.util.function.LongSupplier;
 
-/** Measures the requests to the active controller for one purpose, and the connections for them. */
+/** Request latency and connection metrics for one kind of controller channel, such as heartbeats or forwarding. */
 final class ChannelMetrics {
 
     private static final String SERVER = "kafka.server";

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the configured controllers for the cluster id (DescribeCluster on a controller listener, KIP-919), one after the
- * other, until one responds. A new node uses it to join its cluster.
+ * Discovers the cluster id for a new node that is joining a cluster. Sends DescribeCluster (KIP-919) to the configured
+ * controllers, one at a time, until a controller responds.
  */
 public final class ClusterIdLookup {
 
@@ -58,7 +58,7 @@ public final class ClusterIdLookup {
 
     /**
      * @param servers the addresses of controllers, at least one
-     * @param onFound receives the cluster id, once, in a later turn
+     * @param onFound receives the cluster id, once, in a later event loop iteration
      */
     public ClusterIdLookup(ShardEnv env, List<HostPort> servers, int nodeId, Consumer<String> onFound) {
         this.buffers = new FrameBuffers(FRAME_BYTES, env.timers());
@@ -116,7 +116,7 @@ public final class ClusterIdLookup {
         }
     }
 
-    /** Handles a closed connection, perhaps after a response. */
+    /** Schedules another attempt when the connection closes, unless the lookup has finished. */
     private final class Ends implements ChannelListener {
         @Override
         public void onConnected() {
@@ -132,7 +132,7 @@ public final class ClusterIdLookup {
         }
     }
 
-    /** Handles the response. */
+    /** Handles the DescribeCluster response. */
     private final class Receiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {

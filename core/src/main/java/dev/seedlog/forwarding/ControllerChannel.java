@@ -39,15 +39,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to the active controller, on this node or on another one.
+ * Sends requests to the active controller, whether it runs on this node or on another node.
  *
- * <p>Requests are sent in order. If there is no active controller, or the connection is lost, they are retried until
- * their deadline, as by Kafka's brokers. So a request may be executed although it gets no response, or be executed
- * twice; the second response then shows the state after the first execution. Responses arrive in order, so urgent
- * requests need a channel of their own.
+ * <p>Requests are sent in order. As in Kafka, they are retried until their deadline if there is no active controller or
+ * the connection is lost. A request may therefore be executed without getting a response, or be executed twice, in
+ * which case the response reflects the state left by the first execution. Responses arrive in order, so urgent requests
+ * need a dedicated channel.
  *
- * <p>A client's request fails early if it has lost many established connections. It may be the cause, for example by
- * being too large for the controller, and would block the channel until a deadline that the client has chosen.
+ * <p>A forwarded client request fails early if established connections are repeatedly lost while it is in flight. The
+ * request itself may be causing the disconnects, for example by being too large for the controller, and would otherwise
+ * block the channel until a deadline chosen by the client.
  */
 public final class ControllerChannel implements ControllerGateway {
 
@@ -146,7 +147,7 @@ public final class ControllerChannel implements ControllerGateway {
         return waiting.size() + asked.size();
     }
 
-    /** Retries pending requests at once, because the active controller has changed. */
+    /** Retries pending requests immediately, because the active controller has changed. */
     public void locationChanged() {
         retryAtNanos = Long.MIN_VALUE;
         retryNanos = FIRST_RETRY_NANOS;
@@ -222,7 +223,7 @@ public final class ControllerChannel implements ControllerGateway {
             connection = made;
         }
         Pending<?, ?> next = waiting.firstEntry().getValue();
-        // Moved before it is sent, so that it can return to the queue if the connection is lost at once.
+        // Mark the request as in flight first, so that it is requeued if the connection fails immediately.
         waiting.remove(next.number);
         asked.put(next.number, next);
         if (!next.send(connection)) {
@@ -286,7 +287,7 @@ public final class ControllerChannel implements ControllerGateway {
         }
     }
 
-    /** Callbacks of the current connection. */
+    /** Handles connect and close events for the current connection. */
     private final class Ends implements ChannelListener {
         private boolean connected;
 
@@ -319,7 +320,7 @@ public final class ControllerChannel implements ControllerGateway {
         }
     }
 
-    /** A request until its response or its deadline. */
+    /** Tracks a request until its response arrives or its deadline passes. */
     private final class Pending<Q extends WireMessage, A extends WireMessage> implements ResponseHandler, Reply<A> {
         private final long number;
         private final short version;

@@ -8,8 +8,8 @@ import dev.seedlog.wire.frame.PeerVersions;
 import java.util.function.Consumer;
 
 /**
- * The channels of a node to the active controller. Requests on one channel wait for earlier ones, so there are several:
- * creating a large topic must not delay heartbeats.
+ * A node's channels to the active controller. Each kind of traffic has its own channel to avoid head-of-line blocking:
+ * for example, creating a large topic must not delay broker heartbeats.
  */
 public final class ControllerChannels {
 
@@ -71,7 +71,7 @@ public final class ControllerChannels {
         return partitions;
     }
 
-    /** Retries pending requests at once, because the active controller has changed. */
+    /** Retries pending requests immediately, because the active controller has changed. */
     public void locationChanged() {
         lifecycle.locationChanged();
         requests.locationChanged();

@@ -10,8 +10,8 @@ public interface ControllerGateway {
     /**
      * Sends a request.
      *
-     * @param version the version of request and response, which some decisions depend on; a node's own request
-     *     gets a lower one if the controller lacks it
+     * @param version the version of request and response, which some decisions depend on; a node's own request is
+     *     downgraded if the controller does not support this version
      * @param timeoutMs the time limit for the response
      * @param reply receives the response; NOT_CONTROLLER if there is no active controller here and no way to another;
      *     REQUEST_TIMED_OUT without a response, so that the request may have been executed

@@ -12,7 +12,7 @@ import dev.seedlog.wire.message.DescribeQuorumResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Requests to the leader of the quorum: DescribeQuorum 0 to 2 (KIP-836). */
+/** Defines how DescribeQuorum (versions 0 to 2, KIP-836) is forwarded to the metadata quorum leader. */
 public final class ForwardedQuorumCalls {
 
     /** Describes the quorum. The leader itself does not send it. */

@@ -8,14 +8,16 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Forwards clients' requests to the active controller. Each request gets a channel without a pending one, because
- * responses arrive in order. So adding a voter, which takes long, does not delay other requests.
+ * A pool of channels for forwarding client requests to the active controller. Responses on a channel arrive in order,
+ * so each request gets an idle channel until the pool reaches its maximum size. This keeps a slow request, such as
+ * adding a voter, from delaying other requests.
  *
- * <p>Concurrent requests may be executed in any order. A client that needs an order waits for the response.
+ * <p>Concurrent requests may be executed in any order. A client that depends on ordering must wait for each response
+ * before sending the next request.
  */
 final class ForwardingChannels implements ControllerGateway {
 
-    /** The limit of channels. Further requests share them. */
+    /** The maximum number of channels. Additional concurrent requests use the least busy channel. */
     static final int MAX_CHANNELS = 8;
 
     private final IntFunction<ControllerChannel> factory;
@@ -55,7 +57,7 @@ final class ForwardingChannels implements ControllerGateway {
         return channels.stream().mapToInt(ControllerChannel::outstanding).sum();
     }
 
-    /** Retries pending requests at once, because the active controller has changed. */
+    /** Retries pending requests immediately, because the active controller has changed. */
     void locationChanged() {
         List.copyOf(channels).forEach(ControllerChannel::locationChanged);
     }

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the addresses of clients between text and network bytes: 4 for IPv4, 16 for IPv6. The clients of a simulated
- * network have names instead, which end with a slash here.
+ * Converts client addresses between text and binary form (4 bytes for IPv4, 16 for IPv6). Clients on a simulated
+ * network have host names instead of IP addresses; such a name is encoded as text with a trailing slash.
  */
 final class HostBytes {
 

@@ -15,7 +15,10 @@ import dev.seedlog.wire.message.RemoveRaftVoterRequest;
 import dev.seedlog.wire.message.RemoveRaftVoterResponse;
 import java.util.function.Function;
 
-/** Requests about the voters of the quorum: AddRaftVoter 0 and 1, RemoveRaftVoter 0 (KIP-853). */
+/**
+ * Defines how voter changes are forwarded to the metadata quorum leader: AddRaftVoter versions 0 and 1, and
+ * RemoveRaftVoter version 0 (KIP-853).
+ */
 public final class VoterCalls {
 
     /** Adds a voter. */
@@ -34,7 +37,7 @@ public final class VoterCalls {
     private VoterCalls() {
     }
 
-    /** A request that is only forwarded to the leader of the quorum. The leader itself does not send it. */
+    /** A voter change that is forwarded to the quorum leader. Only nodes other than the leader send this call. */
     private static final class VoterCall<Q extends WireMessage, A extends WireMessage> extends ControllerCall<Q, A> {
 
         private final Function<Rejection, A> rejected;

@@ -1,14 +1,14 @@
 package dev.seedlog.machine;
 
 import org.jspecify.annotations.Nullable;
-/** A request to a replicated machine. */
+/** An operation on a replicated state machine. It reads the current state and returns a {@link Decision}. */
 @FunctionalInterface
 public interface Command<T, A> {
 
     /**
-     * Decides on the current state without changing it.
+     * Computes a decision from the current state, without modifying the state.
      *
-     * @throws RejectedException if the whole command is rejected
+     * @throws RejectedException if the entire command is rejected
      */
     Decision<T, A> decide(DecisionPoint at);
 
@@ -22,7 +22,7 @@ public interface Command<T, A> {
         return new OfUser<>(this, user);
     }
 
-    /** A command with its user. */
+    /** Associates a command with the user who is charged for any state that the command adds. */
     record OfUser<T, A>(Command<T, A> command, @Nullable String user) implements Command<T, A> {
         @Override
         public Decision<T, A> decide(DecisionPoint at) {
@@ -30,7 +30,7 @@ public interface Command<T, A> {
         }
     }
 
-    /** A command that only completes work that was admitted before. No {@link StateBudget} rejects it. */
+    /** A command that is exempt from {@link StateBudget} limits because it only completes previously admitted work. */
     @FunctionalInterface
     interface Admitted<T, A> extends Command<T, A> {
     }

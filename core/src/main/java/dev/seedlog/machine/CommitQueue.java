@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The responses that wait for a commit, in the order of their decisions. Invariant: their commit offsets never
- * decrease, so they are released in order.
+ * Holds responses until the high watermark reaches the offset that they depend on. Responses are queued in decision
+ * order and their commit offsets never decrease, so they are also released in that order.
  */
 public final class CommitQueue {
 
@@ -43,7 +43,7 @@ public final class CommitQueue {
     }
 
     /**
-     * Adds a response. It is sent at once if it need not wait.
+     * Adds a response. It is sent immediately if its offset is already committed.
      *
      * @param commitOffset the high watermark to wait for
      * @param deadlineNanos the timeout on the monotonic clock

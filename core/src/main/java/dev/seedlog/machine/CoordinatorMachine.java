@@ -3,7 +3,7 @@ package dev.seedlog.machine;
 import dev.seedlog.metadata.MetadataImage;
 import java.util.SortedSet;
 
-/** A replicated machine on the partitions of an internal topic. Each partition has its own instance. */
+/** A replicated state machine backed by an internal topic. Each partition of the topic has its own instance. */
 public interface CoordinatorMachine<T> extends ReplicatedMachine<T> {
 
     /**

@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a command. The records are appended first. If that fails, nothing of the decision takes effect.
+ * The result of a command: the records to append, the in-memory changes to make and the responses to send. The records
+ * are appended first. If the append fails, no part of the decision takes effect.
  *
  * @param kind how the records are appended and what the responses wait for
  * @param records the records to append, in order
  * @param changes changes of volatile state, which is not in the log; run before the records are applied
- * @param commitActions actions to run when the records are committed, in order; dropped if the leadership is lost
- *     before
+ * @param commitActions actions to run, in order, once the records are committed; dropped if leadership is lost first
  * @param deferredResponses responses to earlier requests that were deferred, in order
  * @param isDeferred whether a later decision responds to the command's request; {@code response} is null then
  * @param response the response to the command's request; may be null
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes, List<Runnable> commitActions,
         List<DeferredResponse> deferredResponses, boolean isDeferred, @Nullable A response) {
 
-    /** The ways to execute a decision. */
+    /** Specifies how a decision's records are batched and when its response is sent. */
     public enum Kind {
         /** All records are in one batch, so that all or none survive. The response waits for their commit. */
         ATOMIC,
@@ -26,7 +26,7 @@ public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes,
         SPLITTABLE,
         /** No records. The response waits until the state that it was read from is committed. */
         READ,
-        /** No records, and the response does not depend on uncommitted state: it is sent at once. */
+        /** No records, and the response does not depend on uncommitted state: it is sent immediately. */
         IMMEDIATE
     }
 
@@ -34,8 +34,8 @@ public record Decision<T, A>(Kind kind, List<T> records, List<Runnable> changes,
      * The response to a deferred request.
      *
      * @param request the {@link DecisionPoint#request()} of the request
-     * @param response null with an error
-     * @param rejection null without an error
+     * @param response the response, or null if the request failed
+     * @param rejection the error, or null if the request succeeded
      */
     public record DeferredResponse(long request, @Nullable Object response, @Nullable Rejection rejection) {
     }

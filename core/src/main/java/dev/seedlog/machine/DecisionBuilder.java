@@ -81,7 +81,7 @@ public final class DecisionBuilder<T> {
         responses.add(new Decision.DeferredResponse(request, null, rejection));
     }
 
-    /** Builds a decision with all records in one batch. Without records, the responses are sent at once. */
+    /** Builds a decision with all records in one batch. Without records, the responses are sent immediately. */
     public <A> Decision<T, A> atomic(@Nullable A response) {
         return build(records.isEmpty() ? Decision.Kind.IMMEDIATE : Decision.Kind.ATOMIC, false, response);
     }
@@ -101,7 +101,7 @@ public final class DecisionBuilder<T> {
         return build(Decision.Kind.READ, false, response);
     }
 
-    /** Like {@link #splittable}, for a timer. Without records, deferred responses are sent at once. */
+    /** Like {@link #splittable}, for a timer. Without records, deferred responses are sent immediately. */
     public Decision<T, Void> unasked() {
         return build(records.isEmpty() ? Decision.Kind.IMMEDIATE : Decision.Kind.SPLITTABLE, false, null);
     }

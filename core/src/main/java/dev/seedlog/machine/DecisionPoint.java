@@ -1,14 +1,15 @@
 package dev.seedlog.machine;
 
 /**
- * The time and log position of a decision.
+ * The time and log position at which a command is evaluated.
  *
- * @param leaderEpoch the leader epoch of the machine's partition
+ * @param leaderEpoch the leader epoch of the state machine's partition
  * @param nextOffset the offset of the decision's first record
  * @param highWatermark the high watermark
  * @param nowNanos the monotonic clock, for deadlines
  * @param epochMillis the wall clock, for timestamps
- * @param request the id of the request, to defer its response; {@link #NO_REQUEST} without a client
+ * @param request the request id, which a later decision uses to send a deferred response; {@link #NO_REQUEST} if the
+ *     decision was not triggered by a request
  */
 public record DecisionPoint(int leaderEpoch, long nextOffset, long highWatermark, long nowNanos, long epochMillis,
         long request) {

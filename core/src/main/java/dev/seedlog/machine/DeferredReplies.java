@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The clients of deferred requests, in order of arrival. */
+/** Holds the reply callbacks of deferred requests, in arrival order, until a later decision responds to them. */
 final class DeferredReplies {
 
     private final Map<Long, Reply<?>> byRequest = new LinkedHashMap<>();

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The estimated heap of each group or transactional id in one partition, counted in a {@link UserBudget}. An entry
- * belongs to the last user who has made it grow.
+ * Tracks the estimated heap usage of each entry (a group or a transactional id) in one coordinator partition, and
+ * charges it to a {@link UserBudget}. An entry is charged to the user who most recently increased its size.
  */
 public final class EntrySizes {
     /** Holds the entries without a user that grow by requests of brokers, which do not name their client. */
@@ -15,13 +15,13 @@ public final class EntrySizes {
     private final UserBudget budget;
     private final Map<String, Entry> byId = new LinkedHashMap<>();
     private long totalBytes;
-    /** The size for which the budget had room at the last growth. */
+    /** The size that the budget would have let this partition reach when it last admitted growth. */
     private long promisedBytes = Long.MAX_VALUE;
     /** The last new entry that was admitted, and its user. Its append can fail, so it may never exist. */
     private @Nullable String admittedId;
     private @Nullable String admittedUser;
 
-    /** The size of an entry, and its user if that is known. */
+    /** The size of an entry and, if known, the user who is charged for it. */
     private static final class Entry {
         private long sizeBytes;
         private @Nullable String user;

@@ -5,11 +5,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heap that a decision adds to the state of a coordinator.
+ * The amount of heap memory that a decision adds to a coordinator's state.
  *
- * @param entryId the group or transactional id that changes, or null; a decision grows at most one
- * @param bytes an estimate; never negative, so that a repeated deletion cannot make room for more than it frees
- * @param isNewEntry whether the decision adds a group, an offset or a transactional id, and does not only change one
+ * @param entryId the group id or transactional id that changes, or null; a decision grows at most one such entry
+ * @param bytes the estimated growth; never negative, so that repeating a deletion cannot earn more capacity than the
+ *     deletion actually frees
+ * @param isNewEntry whether the decision creates a group, an offset or a transactional id, as opposed to only updating
+ *     existing state
  */
 public record Growth(@Nullable String entryId, long bytes, boolean isNewEntry) {
     /** The state does not grow. */
@@ -40,7 +42,7 @@ public record Growth(@Nullable String entryId, long bytes, boolean isNewEntry) {
         return new Growth(other.entryId, bytes + other.bytes, isNewEntry || other.isNewEntry);
     }
 
-    /** A change of volatile state that may add to it. */
+    /** A change to volatile state, together with an estimate of the memory that the change adds. */
     record Change(Supplier<Growth> growth, Runnable change) implements Runnable {
         @Override
         public void run() {

@@ -14,13 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a machine on its log. It loads the state when this node becomes the leader, decides commands, appends and
- * applies their records, holds the responses until they are committed, and drops everything when the leadership is
- * lost.
+ * Runs a replicated state machine on top of its log. When this node becomes the leader, the host loads the state. It
+ * then evaluates commands, appends and applies the resulting records, and holds the responses until the records are
+ * committed. It discards all state when leadership is lost.
  *
- * <p>Decisions do not change state. So a command can be rejected until its append succeeds. After that, only a lost
- * leadership or a disk error can remove its records. For the same reason, an exception in a decision only fails its
- * command, and an exception after it stops the node ({@link RequestFailures}).
+ * <p>Evaluating a command does not modify any state, so the command can safely be rejected at any point before its
+ * append succeeds. After that, only a leadership change or a disk error can remove its records. For the same reason, an
+ * exception during evaluation fails only that command, whereas an exception while the decision is being executed stops
+ * the node (see {@link RequestFailures}).
  */
 public final class MachineHost<T> {
 
@@ -47,14 +48,16 @@ public final class MachineHost<T> {
     private boolean graceGiven;
     private long lastRequest = DecisionPoint.NO_REQUEST;
 
-    /** A decision with its records in batches; they are null if a record is larger than a batch may be. */
+    /**
+     * A decision with its records split into batches. {@code batches} is null if a record exceeds the batch size limit.
+     */
     private record Batched<T, A>(Decision<T, A> decision, @Nullable List<List<T>> batches) {
     }
 
     /**
-     * Creates an idle machine.
+     * Creates a host in the idle state.
      *
-     * @param queueCapacity the limit of responses that wait for a commit
+     * @param queueCapacity the maximum number of responses that can wait for a commit
      */
     public MachineHost(ReplicatedMachine<T> machine, MachineLog<T> log, MachineRejections rejections, Clock clock,
             Timers timers, Faults faults, RequestFailures failures, int queueCapacity) {
@@ -96,7 +99,7 @@ public final class MachineHost<T> {
         machine.apply(record, offset);
     }
 
-    /** The whole log was replayed. Commands are accepted when all of it is committed. */
+    /** Called after the entire log has been replayed. Commands are accepted once all of the log is committed. */
     public void loaded() {
         loadedEndOffset = log.endOffset();
         become(MachineState.CATCHING_UP);
@@ -130,10 +133,10 @@ public final class MachineHost<T> {
     }
 
     /**
-     * Decides a command.
+     * Evaluates a command and executes the resulting decision.
      *
      * @param deadlineNanos the client's timeout on the monotonic clock
-     * @param reply receives the response, at once or when it is committed
+     * @param reply receives the response, either immediately or once the decision is committed
      */
     public <A> void submit(Command<T, A> command, long deadlineNanos, Reply<A> reply) {
         if (state != MachineState.ACTIVE) {

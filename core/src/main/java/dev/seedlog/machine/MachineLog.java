@@ -3,7 +3,7 @@ package dev.seedlog.machine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log of a machine, for its leader. */
+/** The replicated log to which the leader of a state machine appends its records. */
 public interface MachineLog<T> {
 
     /** The leadership or the log directory is lost. */

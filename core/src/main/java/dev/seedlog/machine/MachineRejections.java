@@ -3,10 +3,10 @@ package dev.seedlog.machine;
 import dev.seedlog.wire.ErrorCode;
 
 /**
- * The errors with which commands are rejected in the states of a machine.
+ * The errors to return when a state machine cannot run or complete a command.
  *
  * @param notLeader this node is not the leader
- * @param loading the machine is loading
+ * @param loading the state machine is still loading its log
  * @param full too many responses wait for a commit
  * @param timedOut the commit took longer than the client's timeout; it may still succeed
  * @param tooLarge the records do not fit into one batch

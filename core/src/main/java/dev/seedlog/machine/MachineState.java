@@ -1,8 +1,8 @@
 package dev.seedlog.machine;
 
 /**
- * The state of a machine on this node. A new leader goes through LOADING, CATCHING_UP and ACTIVE. When the leadership
- * or the directory is lost, it becomes IDLE.
+ * The lifecycle of a replicated state machine on this node. A new leader goes through LOADING, CATCHING_UP and ACTIVE,
+ * and returns to IDLE when it loses leadership or the log directory fails.
  */
 public enum MachineState {
 

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The timers of a machine, by key. They expire in the order of their deadlines, then of their starts. Each leads to its
- * own decision, and is removed when that was appended.
+ * The timers of a state machine, identified by key. Timers fire in deadline order, with ties broken by start order.
+ * Each expired timer produces a separate decision, and is removed only after that decision has been appended.
  */
 public final class MachineTimers<T> {
 

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response that waits for a commit. It is sent once: when its offset is committed, or as an error at its deadline or
- * at the end of the leader epoch.
+ * A response that is waiting for an offset to be committed. It completes only once: normally when the offset is
+ * committed, or with an error if the deadline passes or the leader epoch ends first.
  */
 final class PendingResponse<A> {
 

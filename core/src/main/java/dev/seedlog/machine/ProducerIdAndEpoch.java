@@ -3,11 +3,12 @@ package dev.seedlog.machine;
 import dev.seedlog.wire.ErrorCode;
 
 /**
- * The id and epoch of a producer, and with them the transaction that its records belong to (KIP-98). The id alone does
- * not identify it, because fenced producers have the same one.
+ * A producer id and epoch, which together identify the transaction that a producer's records belong to (KIP-98). The id
+ * alone is not enough, because a fenced producer has the same id as its successor.
  *
  * @param id the producer id
- * @param epoch increases when a producer takes over the id, and in the second protocol with every transaction (KIP-890)
+ * @param epoch bumped when a new producer takes over the id and, with transaction version 2, after every transaction
+ *     (KIP-890)
  */
 public record ProducerIdAndEpoch(long id, short epoch) {
 

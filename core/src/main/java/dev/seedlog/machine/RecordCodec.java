@@ -4,7 +4,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the records of a machine as keys and values of an internal topic. */
+/** Converts a state machine's records to and from the keys and values stored in an internal topic. */
 public interface RecordCodec<T> {
 
     /**

@@ -6,10 +6,10 @@ import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The error of a rejected command.
+ * The error returned for a rejected command.
  *
  * @param error the error code
- * @param message the error message; null for that of the code
+ * @param message the error message, or null to use the error code's default message
  */
 public record Rejection(ErrorCode error, @Nullable String message) {
 

@@ -3,9 +3,9 @@ package dev.seedlog.machine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a controller or a coordinator. Its durable part is derived from the records of a log, so a new leader
- * rebuilds it by replay. Its volatile part, such as sessions and timers, is in no record. {@link Decision#changes()}
- * update that part, and it is lost with the leadership.
+ * A replicated state machine, such as the controller or a coordinator. Its durable state is derived from log records,
+ * so a new leader rebuilds that state by replaying the log. Its volatile state, such as sessions and timers, is never
+ * written to the log: it is updated through {@link Decision#changes()} and is lost when leadership changes.
  */
 public interface ReplicatedMachine<T> {
 
@@ -19,8 +19,8 @@ public interface ReplicatedMachine<T> {
     void apply(T record, long offset);
 
     /**
-     * Checks a command's decision against the {@link StateBudget} of the machine, before anything is appended.
-     * Decisions of timers are not checked.
+     * Checks a command's decision against the state machine's {@link StateBudget} before anything is appended.
+     * Decisions triggered by timers are not checked.
      *
      * @param user the {@link Command#user()} of the command
      * @throws RejectedException if the state would grow beyond its limit
@@ -28,8 +28,8 @@ public interface ReplicatedMachine<T> {
     void admit(Decision<T, ?> decision, @Nullable String user);
 
     /**
-     * This node became the active leader: the whole log is applied and committed. Sessions restart with their full
-     * timeouts, since no node received heartbeats in the meantime.
+     * Called when this node becomes the active leader, once the entire log is applied and committed. Sessions restart
+     * with their full timeouts, since no node received heartbeats in the meantime.
      *
      * @return the records to append before the first command
      */

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A limit for state that clients make a node keep and load again. The owner of the state counts its size as it applies
- * records, and asks here before it admits a request that adds to it. Replay and replication never ask, so a node also
- * starts with more state than its limit.
+ * Limits how much persistent state clients can make a node keep in memory and reload. The component that holds the
+ * state tracks its size while applying records, and checks this budget before admitting a request that would add more.
+ * Log replay and replication bypass the check, so a node can still start when its state exceeds the limit.
  */
 public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);

@@ -5,19 +5,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The limit for the state of one kind of coordinator on a shard, which all users share. Each partition of the internal
- * topic adds an equal share to the limit while this shard leads it.
+ * Limits the memory used by one type of coordinator on a shard, and keeps any single user from exhausting it. Each
+ * internal topic partition that the shard leads contributes an equal allowance to the shard's limit.
  *
- * <p>A user may hold a multiple of the bytes that are still free (Choudhury and Hahne, "Dynamic Queue Length Thresholds
- * for Shared-Memory Packet Switches", 1998). So a single user can take most of the budget, and the user who holds the
- * most is rejected first. The rest remains for the others.
+ * <p>A user's usage is capped at a multiple of the remaining free space (Choudhury and Hahne, "Dynamic Queue Length
+ * Thresholds for Shared-Memory Packet Switches", 1998). For example, a single user can fill at most 80% of the budget
+ * with new entries (groups or transactional ids). The cap shrinks as other users add state, so the largest user is
+ * rejected first and the remaining space stays available to everyone else.
  *
- * <p>Kafka's records name no user, so loaded entries have none until a user changes them. Such entries lower the
- * multiple. Otherwise a user could take most of the rest again after each failover.
+ * <p>Kafka's record formats do not identify the user, so an entry loaded from the log has no owner until a user
+ * modifies it. Unowned entries reduce the multiple. Otherwise, the same user could claim most of the remaining space
+ * again after every failover.
  *
- * <p>A failover can leave a shard with more state than its limit. Users who hold little must still continue, so each
- * partition has a margin that other partitions cannot take. A loaded partition gets a whole margin. After that it keeps
- * the room that its last growth has left, up to one margin.
+ * <p>A failover can leave a shard above its limit. To let users with little state keep working, each partition has a
+ * margin that other partitions cannot consume. A newly loaded partition gets a full margin. From then on, the partition
+ * is guaranteed the capacity that was left after it last grew, up to one full margin.
  */
 public final class UserBudget {
     /** New entries of one user stop at four fifths of the limit. */
@@ -28,7 +30,10 @@ public final class UserBudget {
     private static final int GUARANTEED_PART = 4;
     /** A larger partition can grow by this part of its share, so that its users who hold little can continue. */
     private static final int MARGIN_PART = 16;
-    /** The margin of a small share, and in a shard far above its limit. It has room for some transactions. */
+    /**
+     * The margin if the per-partition allowance is small or the shard is far above its limit. It is enough for a few
+     * transactions.
+     */
     private static final long MIN_MARGIN_BYTES = 8_192;
     /** Failovers renew the margins. They shrink at this multiple of the limit, and end at that of the setting. */
     private static final int MAX_LIMITS_WITH_MARGINS = 2;

@@ -1,14 +1,15 @@
 /**
- * Replicated state machines: the controller, and the coordinators of groups and transactions.
+ * The replicated state machine framework that the controller and the group and transaction coordinators share.
  *
- * <p>A command is decided on the latest state, without changing it. Its {@link dev.seedlog.machine.Decision} has
- * records, changes of volatile state, and responses. {@link dev.seedlog.machine.MachineHost} appends the records. If
- * that fails, nothing has changed, not even a timer. Otherwise it applies records and changes at once, and holds the
- * responses until the state that they depend on is committed. A request can be deferred: a later decision responds to
- * it.
+ * <p>A request runs as a command, which reads the latest state without modifying it and returns a
+ * {@link dev.seedlog.machine.Decision}: the records to append, the changes to volatile (in-memory only) state, and the
+ * responses to send. {@link dev.seedlog.machine.MachineHost} then appends the records. If the append fails, nothing has
+ * changed, not even a timer. If it succeeds, the host applies the records and volatile changes immediately, and holds
+ * each response until the state that the response depends on is committed. A command can also defer its request,
+ * leaving the response to a later decision.
  *
- * <p>If the leadership or the log directory is lost, the state is dropped. The next leader reads it from the log,
- * except for volatile state.
+ * <p>A node discards the state when it loses leadership or the log directory fails. The next leader rebuilds everything
+ * except the volatile state by replaying the log.
  */
 @NullMarked
 package dev.seedlog.machine;

@@ -6,17 +6,17 @@ import dev.seedlog.base.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of a request. It is sent with the request to other shards.
+ * Identifies the client that sent a request. It accompanies the request when the request is routed to another shard.
  *
  * @param principal the authenticated identity
  * @param address the address of the client
  * @param listenerName the listener that the client is connected to
- * @param tokenId the delegation token with which the client has logged in to this node
+ * @param tokenId the id of the delegation token that the client used to authenticate to this node, if any
  */
 public record ClientInfo(@Nullable Principal principal, HostPort address, String listenerName,
         @Nullable String tokenId) {
 
-    /** A client that has not logged in to this node with a delegation token. */
+    /** A client that did not authenticate to this node with a delegation token. */
     public ClientInfo(@Nullable Principal principal, HostPort address, String listenerName) {
         this(principal, address, listenerName, null);
     }
@@ -26,7 +26,7 @@ public record ClientInfo(@Nullable Principal principal, HostPort address, String
         return requirePrincipal().equals(Principal.ANONYMOUS) ? address.host() : requirePrincipal().inAcls();
     }
 
-    /** The principal of a client that has logged in. Only the requests of the login are served before that. */
+    /** The principal of an authenticated client. Until then, only the requests needed to authenticate are served. */
     public Principal requirePrincipal() {
         return requireNonNull(principal());
     }

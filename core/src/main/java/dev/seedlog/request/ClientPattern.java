@@ -4,8 +4,9 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 /**
- * A regular expression that a client has written, in the syntax of RE2. Its size is limited before it is compiled, and
- * a match takes at most {@link #size()} steps for each character. Every expression of a client goes through this class.
+ * A client-supplied regular expression in RE2 syntax, with a bounded cost. The expression's size is checked before
+ * compilation, and matching takes at most {@link #size()} steps per input character. All regular expressions from
+ * clients go through this class.
  */
 public final class ClientPattern {
 

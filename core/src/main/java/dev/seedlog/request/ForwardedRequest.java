@@ -9,10 +9,10 @@ import dev.seedlog.request.memory.ResponseRegions;
 import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
-/** The origin of a request that another shard or node has forwarded. */
+/** Takes the place of the client connection for a request that was forwarded by another shard or node. */
 public final class ForwardedRequest extends RequestOrigin {
 
-    /** Receives the result, once. */
+    /** Receives the outcome of the forwarded request. It is called only once. */
     public interface Sender {
 
         /** The response; null if none is sent. The receiver takes over its file regions. */
@@ -122,7 +122,7 @@ public final class ForwardedRequest extends RequestOrigin {
         return requireNonNull(context).version();
     }
 
-    /** The time that further shards have worked on the request. */
+    /** The time that other shards have spent on the request. */
     public long otherShardsNanos() {
         return context == null ? 0 : context.otherShardsNanos();
     }
@@ -154,7 +154,10 @@ public final class ForwardedRequest extends RequestOrigin {
         }
     }
 
-    /** An eviction drops the request and closes the client's connection on its shard. */
+    /**
+     * Handles eviction from the memory budget by dropping the request and having the originating shard close the
+     * client's connection.
+     */
     private final class Owner implements MemoryAccount.Owner {
         @Override
         public String user() {

@@ -3,11 +3,12 @@ package dev.seedlog.request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An upper bound of the cost of a regular expression in the syntax of RE2, with its counted repetitions written out. It
- * is found without compiling. The cost of a malformed expression has no meaning, because the parser rejects that.
+ * An upper bound on the cost of an RE2 regular expression once counted repetitions are expanded. The bound is computed
+ * without compiling the expression. The result is meaningless for a malformed expression, which the RE2 parser rejects
+ * anyway.
  *
- * @param size the characters, classes and operators; the memory and the steps of a match grow with them
- * @param operators the elements that consume no character; the compiler and a match recurse through them
+ * @param size the number of characters, character classes and operators; memory usage and matching time grow with it
+ * @param operators the number of elements that consume no input; compilation and matching recurse through them
  */
 record PatternCost(long size, long operators) {
 
@@ -121,7 +122,7 @@ record PatternCost(long size, long operators) {
             int first = at;
             while (at < text.length() && (at == first || !skip("]"))) {
                 if (at > first && skip("-[:")) {
-                    // The bracket may end a range, or begin a named class.
+                    // The bracket may end a range, or start a named class.
                     throw new IllegalArgumentException("a dash before a named class must be escaped");
                 } else if (text.startsWith("[:", at) && text.indexOf(":]", at) >= 0) {
                     skipPast(":]");

@@ -1,11 +1,11 @@
 package dev.seedlog.request;
 
 /**
- * The identity of a client in ACLs.
+ * The identity of a client, as matched by ACLs.
  *
  * @param type {@code User}, unless an authorizer has other types
  * @param name the name
- * @param hasDelegationToken whether the client has logged in with a delegation token of this user
+ * @param hasDelegationToken whether the client authenticated with one of this user's delegation tokens
  */
 public record Principal(String type, String name, boolean hasDelegationToken) {
 
@@ -28,7 +28,7 @@ public record Principal(String type, String name, boolean hasDelegationToken) {
         return type + ":" + name;
     }
 
-    /** Whether both are the same user, however they have logged in. */
+    /** Whether both principals are the same user, regardless of how they authenticated. */
     public boolean isSameUser(Principal other) {
         return name.equals(other.name) && type.equals(other.type);
     }

@@ -1,5 +1,5 @@
 package dev.seedlog.request;
 
-/** The quotas of a client as found for one of its requests, so that they are not looked up for each. */
+/** The cached result of looking up a client's quotas, which avoids repeating the lookup for every request. */
 public interface QuotaLookup {
 }

@@ -21,17 +21,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request with its client, and the place for its response. Responses are sent in the order of the requests, so a
- * waiting one delays later ones.
+ * The state of one in-flight request: its header, its client and, eventually, its response. A connection sends
+ * responses in request order, so a request that waits delays the responses behind it.
  *
- * <p>A handler responds exactly once: with {@link #respond}, {@link #respondNothing} or {@link #disconnect}. If the
- * client has disconnected or the request has failed, the response is dropped.
+ * <p>A handler must complete the request exactly once, by calling {@link #respond}, {@link #respondNothing} or
+ * {@link #disconnect}. The response is dropped if the client has disconnected or the request has already failed.
  *
- * <p>Work that continues after the handler has returned goes through {@link #resume} or {@link #guard}, so that an
- * exception in it fails this request alone ({@link RequestFailures}).
+ * <p>Work that continues after the handler returns must go through {@link #resume} or {@link #guard}, so that an
+ * exception fails only this request (see {@link RequestFailures}).
  *
- * <p>No account is charged for a closed connection, so an object that waits must not keep its requests. It keeps a
- * guarded callback, or cleans up {@link #whenAbandoned}.
+ * <p>Once a connection closes, its requests no longer count against the memory budget, so delayed operations must not
+ * keep referring to them. A delayed operation should either hold only a guarded callback or register cleanup with
+ * {@link #whenAbandoned}.
  */
 public final class RequestContext {
 
@@ -73,7 +74,7 @@ public final class RequestContext {
         this.requestBytes = requestBytes;
     }
 
-    /** The context of a part of this request, which a handler serves like a whole one. */
+    /** Creates the context for a sub-request, which a handler serves like any other request. */
     public RequestContext part(RequestOrigin origin) {
         RequestContext part = new RequestContext(origin, api, header);
         part.failures = failures;
@@ -151,7 +152,10 @@ public final class RequestContext {
         }
     }
 
-    /** Copies received records and charges them. They borrow from the node if the request may hold no more. */
+    /**
+     * Copies received records and charges the client for the copy. If the request then exceeds its memory limit, the
+     * memory is reserved from the node's heap instead.
+     */
     public BufferSlice holdCopy(BufferSlice records) {
         hold(records.lengthBytes());
         if (holdsTooMuch()) {
@@ -246,7 +250,7 @@ public final class RequestContext {
         failure = response;
     }
 
-    /** Runs work of this request, also in a later turn. An exception in it fails the request. */
+    /** Runs work for this request, possibly in a later event loop iteration. An exception fails the request. */
     public void resume(Runnable work) {
         try {
             work.run();
@@ -386,8 +390,8 @@ public final class RequestContext {
     }
 
     /**
-     * Work of a request that another object keeps until a later turn. It lets go of the request when the client
-     * disconnects.
+     * A callback that resumes a request in a later event loop iteration. It clears its reference to the request when
+     * the client disconnects.
      *
      * @param <T> the callback that does the work
      */
@@ -418,7 +422,7 @@ public final class RequestContext {
             }
         }
 
-        /** Adds an action to run if the request is dropped; runs it at once if it was. */
+        /** Adds an action to run if the request is dropped; runs it immediately if that has already happened. */
         void whenAbandoned(Runnable action) {
             if (context == null) {
                 action.run();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The origin of a request, to which its response is sent: a client's connection, on this shard or another. */
+/** Where a request came from and where its response goes: a client connection on this shard or on another shard. */
 public abstract class RequestOrigin {
 
     @LateInit
@@ -16,7 +16,10 @@ public abstract class RequestOrigin {
     private Software software = Software.UNKNOWN;
     private @Nullable Presence presence;
 
-    /** Stands for a connection in state that outlives it. Nothing is charged for the memory of a closed connection. */
+    /**
+     * A lightweight handle that tells long-lived state whether a connection is still open. Such state must not refer to
+     * the connection itself, because a closed connection's memory is not counted in any budget.
+     */
     public static final class Presence {
         private final Set<Runnable> actions = new LinkedHashSet<>(0);
         private boolean isGone;
@@ -45,7 +48,7 @@ public abstract class RequestOrigin {
     }
 
     /**
-     * The client library, as it names itself in ApiVersions (KIP-511).
+     * The name and version of the client library, as reported in the ApiVersions request (KIP-511).
      *
      * @param name such as {@code apache-kafka-java}
      * @param version its version
@@ -87,12 +90,12 @@ public abstract class RequestOrigin {
     /** The client. Its principal is null before authentication. */
     public abstract ClientInfo client();
 
-    /** Whether the client may send requests other than those of the login. */
+    /** Whether the client has authenticated, and may therefore send regular requests. */
     public boolean isLoggedIn() {
         return client().principal() != null;
     }
 
-    /** The login with SASL; null if the connection has none. */
+    /** The SASL authentication state, or null if the connection does not use SASL. */
     public @Nullable SaslLogin login() {
         return null;
     }
@@ -144,7 +147,7 @@ public abstract class RequestOrigin {
     /** A request is complete. */
     public abstract void onResponse(RequestContext context);
 
-    /** Has a loan of the node cover so many of the charged bytes, if it can. */
+    /** Tries to cover the given number of already charged bytes with a reservation from the node's heap. */
     public void borrow(long bytes) {
         // An origin without an account has no limit.
     }

@@ -4,7 +4,7 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireReader;
 
 /**
- * Reads the requests of an API.
+ * Decodes requests for one Kafka API.
  *
  * @param <Q> the request's type
  */

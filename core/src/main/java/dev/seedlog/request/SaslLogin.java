@@ -3,7 +3,7 @@ package dev.seedlog.request;
 import dev.seedlog.wire.message.SaslAuthenticateRequest;
 import dev.seedlog.wire.message.SaslHandshakeRequest;
 
-/** The login of a connection with SASL. */
+/** Handles the SASL authentication exchange on one connection. */
 public interface SaslLogin {
 
     /** The client chooses a mechanism. */
@@ -12,6 +12,8 @@ public interface SaslLogin {
     /** The client sends a message of the mechanism. */
     void authenticate(RequestContext context, SaslAuthenticateRequest request);
 
-    /** Fails the login if the client sends ApiVersions in the middle of it; otherwise runs {@code serve}. */
+    /**
+     * Fails authentication if the client sends ApiVersions in the middle of the exchange; otherwise runs {@code serve}.
+     */
     void apiVersions(RequestContext context, Runnable serve);
 }

@@ -1,4 +1,7 @@
-/** The context, origin, reader and handler of requests. All packages that handle requests use it. */
+/**
+ * Types shared by all packages that handle requests: the request context, the connection or shard that a request came
+ * from, and the interfaces for decoding and handling requests.
+ */
 @NullMarked
 package dev.seedlog.request;
 

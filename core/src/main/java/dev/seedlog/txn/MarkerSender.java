@@ -1,6 +1,6 @@
 package dev.seedlog.txn;
 
-/** Writes the markers of transactions to their partitions. Each machine has its own sender. */
+/** Writes commit or abort markers to a transaction's partitions. Each state machine has its own sender. */
 public interface MarkerSender {
 
     /**

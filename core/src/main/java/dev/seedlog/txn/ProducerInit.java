@@ -11,11 +11,11 @@ import dev.seedlog.wire.message.InitProducerIdResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles InitProducerId with a transactional id: the producer takes over the id, and earlier ones are fenced. An
- * ongoing transaction is aborted first, and the producer has to retry.
+ * Handles InitProducerId for a transactional producer. The new producer takes over the transactional id, which fences
+ * all earlier producers. If a transaction is ongoing, the coordinator aborts it first and the producer must retry.
  *
- * <p>A producer that sends its current id and epoch requests the next epoch (KIP-360). It is rejected if another one
- * has taken over meanwhile.
+ * <p>An existing producer can request an epoch bump by sending its current id and epoch (KIP-360). The request is
+ * rejected if another producer has taken over the transactional id in the meantime.
  */
 final class ProducerInit {
 

@@ -18,8 +18,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transactional id with its producer and its latest transaction, as in its last record. It is immutable: each method
- * that changes something returns the next state, which is appended as a record.
+ * The state of a transactional id, as stored in its latest log record: the current producer and the most recent
+ * transaction. Instances are immutable. Each transition method returns the next state, which the caller appends to the
+ * log.
  *
  * @param transactionalId the id that the client has configured
  * @param value the value of the last record
@@ -108,7 +109,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
         return state() == TransactionState.PREPARE_COMMIT || state() == TransactionState.COMPLETE_COMMIT;
     }
 
-    /** Adds partitions. The first ones begin the transaction. */
+    /** Adds partitions, starting a transaction if none is ongoing. */
     Transaction withPartitions(Collection<TopicPartition> added, long nowMs) {
         boolean begins = state() != TransactionState.ONGOING;
         SortedSet<TopicPartition> all = begins ? new TreeSet<>() : partitions();
@@ -120,8 +121,8 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     }
 
     /**
-     * Decides the outcome in the first protocol, at the request of the producer. It may have begun the transaction in
-     * the second one, on Apache Kafka.
+     * Prepares the commit or abort that a producer requested with the original transaction protocol. The producer may
+     * have started the transaction with transaction version 2 on an Apache Kafka broker.
      */
     Transaction prepared(boolean committed, long nowMs) {
         return become(committed ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT,

@@ -8,10 +8,10 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 
 /**
- * Ends transactions: at the request of their producer, or to fence it.
+ * Commits or aborts transactions, either at the producer's request or in order to fence the producer.
  *
- * <p>The table has the responses of the second protocol (KIP-890). "Again" is a retry of a request that was successful,
- * but whose response was lost:
+ * <p>The table shows how EndTxn is handled with transaction version 2 (KIP-890). "Again" means a retry of a request
+ * that succeeded but whose response was lost:
  *
  * <pre>
  * state           commit             commit again       abort              abort again
@@ -21,8 +21,8 @@ import dev.seedlog.wire.ErrorCode;
  * *Abort          INVALID_TXN_STATE  INVALID_TXN_STATE  aborts             NONE
  * </pre>
  *
- * <p>An abort without a transaction increases the epoch, too, because a delayed request may still add a partition.
- * While markers are written, the current producer gets CONCURRENT_TRANSACTIONS.
+ * <p>An abort bumps the epoch even when no transaction is ongoing, because a delayed request could still add a
+ * partition. While markers are being written, the current producer gets CONCURRENT_TRANSACTIONS.
  */
 final class TransactionEnd {
 
@@ -90,7 +90,7 @@ final class TransactionEnd {
         prepare(withNextEpoch(transaction, false, decision).withoutEndingProducer(), decision);
     }
 
-    /** The client of an id without further epochs continues with another id. */
+    /** Bumps the epoch. If the producer id has run out of epochs, the client continues with a new producer id. */
     private Transaction withNextEpoch(Transaction transaction, boolean committed,
             DecisionBuilder<TransactionRecord> decision) {
         long nextId = ProducerIdAndEpoch.NO_ID;
@@ -104,8 +104,8 @@ final class TransactionEnd {
     }
 
     /**
-     * Appends the outcome. Markers are sent after it is committed. Without partitions, the transaction is complete at
-     * once.
+     * Appends the outcome. Markers are sent after it is committed. Without partitions, the transaction completes
+     * immediately.
      */
     private void prepare(Transaction prepared, DecisionBuilder<TransactionRecord> decision) {
         decision.append(prepared.toRecord());

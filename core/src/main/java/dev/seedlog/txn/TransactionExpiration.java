@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Aborts transactions after their timeout, and removes transactional ids that have been idle for too long.
  *
- * <p>Timeouts restart with a new coordinator and use its monotonic clock, because wall clocks differ and jump.
+ * <p>Transaction timeouts restart after a coordinator failover. They use the coordinator's monotonic clock, because
+ * wall clocks differ between brokers and can jump.
  */
 final class TransactionExpiration {
 

@@ -4,7 +4,10 @@ import dev.seedlog.wire.message.ListTransactionsRequest;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The states, producer ids and duration that ListTransactions asks for. Long lists do not make a test slow. */
+/**
+ * The state, producer id and duration filters of a ListTransactions request. The filters are stored as sets, so
+ * matching stays fast even if the request contains long lists.
+ */
 public final class TransactionFilter {
 
     private final Set<String> states;

@@ -1,14 +1,17 @@
 /**
- * Transactions (KIP-98, KIP-890): the state of each transactional id, and the records of {@code __transaction_state}.
+ * The transaction coordinator (KIP-98, KIP-890): the state of each transactional id, and the records that store this
+ * state in {@code __transaction_state}.
  *
- * <p>{@link dev.seedlog.txn.TransactionMachine} is the replicated machine that a coordinator runs. {@link
- * dev.seedlog.txn.TransactionState} has the table of states. A transaction ends in two steps. The first record has the
- * decision, and the client gets its response when this record is committed. Only then are markers sent to the
- * partitions ({@link dev.seedlog.txn.MarkerSender}). When all are written, the second record completes the transaction.
- * A new coordinator sends the markers of all prepared transactions again.
+ * <p>{@link dev.seedlog.txn.TransactionMachine} is the coordinator's replicated state machine, and
+ * {@link dev.seedlog.txn.TransactionState} defines the state transitions. A transaction ends in two phases. First, the
+ * coordinator writes a prepare record with the outcome, and responds to the client once that record is committed. Only
+ * then does {@link dev.seedlog.txn.MarkerSender} send transaction markers to the partitions. When all markers are
+ * written, a second record completes the transaction. After a failover, the new coordinator resends the markers for all
+ * prepared transactions.
  *
- * <p>In the first protocol a producer keeps its epoch from transaction to transaction. In the second (EndTxn 5 and
- * later) each end raises it, so a delayed request of one transaction cannot change the next.
+ * <p>In the original transaction protocol, a producer keeps the same epoch across transactions. With transaction
+ * version 2 (EndTxn version 5 and later), every commit or abort bumps the epoch, so a delayed request from one
+ * transaction cannot affect the next transaction.
  */
 @NullMarked
 package dev.seedlog.txn;

@@ -6,7 +6,7 @@ import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.ClientInfo;
 import dev.seedlog.request.RequestContext;
 
-/** Decides what clients may do. */
+/** Decides which operations a client may perform on a resource. */
 @FunctionalInterface
 public interface Authorizer {
 

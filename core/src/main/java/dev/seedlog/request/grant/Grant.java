@@ -6,10 +6,10 @@ import dev.seedlog.metadata.ResourceType;
 import dev.seedlog.request.ClientInfo;
 
 /**
- * The proof that a client may perform an operation on a resource. Only {@link Grants} creates one.
+ * Proof that a client is authorized to perform an operation on a resource. Only {@link Grants} creates instances.
  *
- * <p>A grant is immutable, so it can be sent to other shards. It is valid for the ACLs that decided it: work that has
- * waited must {@linkplain Grants#renew renew} it.
+ * <p>A grant is immutable, so it can be passed to other shards. It reflects the ACLs at the time it was issued, so a
+ * delayed operation must {@linkplain Grants#renew renew} its grant before continuing.
  */
 public final class Grant {
 

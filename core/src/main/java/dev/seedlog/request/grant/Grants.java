@@ -10,8 +10,9 @@ import dev.seedlog.request.ClientInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues the {@link Grant}s of a shard. A client gets one if the authorizer allows the operation, and if the delegation
- * token of its login, if any, is still valid. A denial is the absence of a grant: null.
+ * Authorizes operations on a shard and issues {@link Grant}s as proof. A client gets a grant if the authorizer allows
+ * the operation and the delegation token that the client authenticated with, if any, is still valid. The methods return
+ * null when access is denied.
  */
 public final class Grants {
 

@@ -1,6 +1,7 @@
 /**
- * Permissions as values: access to a client's data takes a {@link dev.seedlog.request.grant.Grant}. Begin with {@link
- * dev.seedlog.request.grant.Grants}. The rules of ACLs are in {@code server.security}.
+ * Represents authorization results as objects. Code that accesses data on behalf of a client must present a
+ * {@link dev.seedlog.request.grant.Grant}. Start reading at {@link dev.seedlog.request.grant.Grants}. ACL evaluation is
+ * in {@code server.security}.
  */
 @NullMarked
 package dev.seedlog.request.grant;

@@ -6,9 +6,11 @@ import dev.seedlog.env.Timer;
 import dev.seedlog.env.Timers;
 
 /**
- * The large charges of a {@link MemoryAccount}. Work on other shards may wait for this memory and cannot evict its
- * holder, so a loan that does not move for a minute is evicted in any case. While loans are denied, it has ten seconds
- * in all without progress. So a client that trickles gives way before the requests behind it time out.
+ * A reservation of node-wide heap memory that covers the large allocations of a {@link MemoryAccount}.
+ *
+ * <p>Other shards may be waiting for this memory but cannot evict its holder, so the account is always evicted after a
+ * minute without send or receive progress. While other reservations are being denied, the account may stall for only
+ * ten seconds in total. This evicts a very slow client before the requests waiting for its memory time out.
  */
 final class AccountLoan {
     private static final long CHECK_NANOS = Nanos.ofSeconds(1);
@@ -34,7 +36,10 @@ final class AccountLoan {
         return loan.bytes();
     }
 
-    /** Whether a frame would be granted now. Its charge follows in the same turn, and takes the memory. */
+    /**
+     * Whether memory for a frame could be reserved now. The caller makes the actual reservation by charging the frame
+     * in the same event loop iteration.
+     */
     boolean hasRoom(long frameBytes) {
         long before = loan.bytes();
         boolean hasRoom = loan.tryRaiseTo(before + frameBytes, HeapLoan.Purpose.REQUEST);
@@ -42,7 +47,7 @@ final class AccountLoan {
         return hasRoom;
     }
 
-    /** Takes over a charge, unless the node has no room. */
+    /** Extends the reservation to cover a charge, unless the node has too little free memory. */
     void add(long moreBytes) {
         if (loan.tryRaiseTo(loan.bytes() + moreBytes, HeapLoan.Purpose.IN_USE)) {
             stalledChecks = 0;

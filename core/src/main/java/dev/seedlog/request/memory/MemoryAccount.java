@@ -2,7 +2,10 @@ package dev.seedlog.request.memory;
 
 import org.jspecify.annotations.Nullable;
 
-/** The memory of one connection, fetch session or cache in a {@link MemoryBudget}. A closed account ignores charges. */
+/**
+ * Tracks the memory that one connection, fetch session or cache uses within a {@link MemoryBudget}. A closed account
+ * ignores charges.
+ */
 public final class MemoryAccount {
 
     /** The object whose memory an account counts. */
@@ -16,7 +19,7 @@ public final class MemoryAccount {
             return 0;
         }
 
-        /** Frees all memory of the account, at once. */
+        /** Immediately frees all memory charged to the account. */
         void evict();
     }
 
@@ -52,7 +55,7 @@ public final class MemoryAccount {
         }
     }
 
-    /** Has the loan cover so many bytes, which were charged in small pieces. */
+    /** Covers the given number of bytes, which were charged in small increments, with a node-wide reservation. */
     public void borrow(long chargedBytes) {
         if (!closed && budget.needsLoan(chargedBytes)) {
             long before = budgetBytes();
@@ -61,7 +64,7 @@ public final class MemoryAccount {
         }
     }
 
-    /** The bytes that count in the shard's budget. The others are borrowed. */
+    /** The bytes that count against the shard's budget. The rest are reserved from the node's heap. */
     long budgetBytes() {
         return loan == null ? bytes : bytes - loan.bytes();
     }
@@ -78,7 +81,7 @@ public final class MemoryAccount {
         return budget.canHold(bufferBytes);
     }
 
-    /** Like {@link #hasRoom}, for a single buffer, which is borrowed if it is large. */
+    /** Like {@link #hasRoom}, for a single buffer, which is reserved from the node's heap if it is large. */
     public boolean mayAllocate(long bufferBytes) {
         return budget.needsLoan(bufferBytes) ? loan().hasRoom(bufferBytes) : hasRoom(bufferBytes);
     }
@@ -94,7 +97,8 @@ public final class MemoryAccount {
     }
 
     /**
-     * Calls back once, in a later turn, when there is room; not after {@link #close}.
+     * Runs the callback once, in a later event loop iteration, when enough memory is available. The callback does not
+     * run after {@link #close}.
      *
      * @param moreBytes 0 to wait until the budget is no longer exhausted
      */

@@ -17,20 +17,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory that clients can make a shard use. Each connection, fetch session or cache has a {@link MemoryAccount}.
+ * Limits the memory that clients can consume on a shard, using backpressure first and eviction as a last resort. Each
+ * connection, fetch session or cache records its usage in a {@link MemoryAccount}.
  *
  * <ul>
- * <li>The budget is <em>short</em> when seven eighths are in use. Frames then wait for memory, and each connection has
- * one request at a time. Clients only notice a delay, because frames and responses that move free their memory soon.
- * <li>Waiting does not help against memory that does not move. While a frame waits and more than half of the memory is
- * stalled, the largest users are evicted. So they are if the waiting frames themselves have nearly all of it.
- * <li>The size of a decoded request or a response is only known when it exists, so these can exceed the limit. The
- * budget is then <em>exhausted</em>, and accounts are evicted before the next request is handled.
+ * <li>The budget is <em>short</em> when seven eighths of it are in use. Incoming request frames then wait for memory,
+ *     and each connection is limited to one request at a time. Clients only notice a delay, because requests and
+ *     responses that are actively being transferred soon release their memory.
+ * <li>Waiting does not help when the memory is stalled, that is, held by data that is not being sent or received. If a
+ *     frame is waiting and more than half of the memory is stalled, the users with the most memory are evicted. The
+ *     same happens if the waiting frames themselves hold nearly all of the memory.
+ * <li>The size of a decoded request or a response is not known until it has been built, so usage can exceed the limit.
+ *     The budget is then <em>exhausted</em>, and accounts are evicted before the next request is handled.
  * </ul>
  *
- * <p>Other nodes have a reserve beyond the limit, so that clients cannot stop replication or the quorum.
+ * <p>Connections from other cluster nodes can use a reserve above the limit, so that clients cannot block replication
+ * or the metadata quorum.
  *
- * <p>A single charge of more than a quarter of the budget is a {@link HeapLoan} instead, and does not count here.
+ * <p>A single allocation larger than a quarter of the budget is reserved from the node's heap as a {@link HeapLoan},
+ * and does not count against this budget.
  */
 public final class MemoryBudget {
 
@@ -59,7 +64,7 @@ public final class MemoryBudget {
     private @Nullable NodeHeap heap;
     private long reportedBytes;
 
-    /** An account that continues when there is room for so many bytes. */
+    /** An account that is waiting for the given number of bytes to become available. */
     private record Waiter(MemoryAccount account, long bytes, Runnable onRoom) {
     }
 
@@ -73,7 +78,7 @@ public final class MemoryBudget {
         setLimit(limitBytes);
     }
 
-    /** Lets accounts borrow their large charges. */
+    /** Lets accounts reserve memory for large allocations from the node's heap. */
     public void borrowFrom(NodeHeap nodeHeap) {
         heap = nodeHeap;
     }
@@ -90,7 +95,10 @@ public final class MemoryBudget {
         return new AccountLoan(requireNonNull(heap).newLoan(), account, timers, () -> evict(List.of(account)));
     }
 
-    /** Changes the limit, to at most the first one. Accounts are evicted in a later turn if they exceed it. */
+    /**
+     * Changes the limit, capped at the initial limit. If usage exceeds the new limit, accounts are evicted in a later
+     * event loop iteration.
+     */
     public void limitTo(long bytes) {
         if (Math.min(bytes, maxBytes) != limitBytes) {
             setLimit(Math.min(bytes, maxBytes));

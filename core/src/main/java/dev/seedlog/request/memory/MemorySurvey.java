@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** The memory of accounts at one moment, from which a {@link MemoryBudget} chooses those to evict. */
+/** A snapshot of per-account memory usage, from which a {@link MemoryBudget} chooses the accounts to evict. */
 final class MemorySurvey {
 
     private static final int MOVING_PART = 32;
@@ -21,19 +21,22 @@ final class MemorySurvey {
     private final Map<String, Long> userBytes = new LinkedHashMap<>();
 
     /**
-     * The memory of an account.
+     * The memory usage of one account.
      *
-     * @param restingBytes the part that does not move
+     * @param restingBytes the bytes that are not actively being sent or received
      */
     record Usage(MemoryAccount account, String user, long bytes, long restingBytes) {
 
-        /** The part that does not move, unless the budget itself holds it up. */
+        /** The bytes that are not being sent or received, or 0 if the account is itself waiting for memory. */
         long stalledBytes() {
             return account.isWaiting() ? 0 : restingBytes;
         }
     }
 
-    /** An account with the memory of its user after the eviction of all of the user's larger accounts. */
+    /**
+     * An eviction candidate, ranked by how much memory its user would still hold after all of that user's larger
+     * accounts were evicted.
+     */
     private record Ranked(Usage usage, long userBytes) {
     }
 

@@ -2,9 +2,9 @@ package dev.seedlog.request.memory;
 
 import dev.seedlog.env.HeapLoan;
 
-/** The heap of the whole node, as the {@link MemoryBudget} of one shard sees it. */
+/** Gives a shard's {@link MemoryBudget} access to the node-wide heap accounting. */
 public interface NodeHeap {
-    /** Opens an empty loan. */
+    /** Opens an empty reservation. */
     HeapLoan newLoan();
 
     /** The use of the budget has changed by much. Its limit may be changed within this call. */

@@ -4,8 +4,9 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits responses that are on their way to their connections, where no eviction can free them. Without it, a shard
- * would build the responses to all pipelined requests before the first is charged to its client.
+ * Limits the memory of responses that have been built but not yet handed to their connections, since eviction cannot
+ * free that memory. Without this limit, a shard would build responses to all pipelined requests before the client was
+ * charged for the first response.
  */
 public final class ResponseBacklog {
 

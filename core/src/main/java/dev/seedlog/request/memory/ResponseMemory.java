@@ -5,7 +5,7 @@ import dev.seedlog.wire.WireMessage;
 import dev.seedlog.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates the memory of a response that is not encoded yet. */
+/** Estimates the heap usage of a response that has not been encoded yet. */
 public final class ResponseMemory {
 
     /** The estimate for an element of an array, without its strings and bytes. */

@@ -6,7 +6,7 @@ import dev.seedlog.wire.message.FetchResponse;
 import dev.seedlog.wire.message.ShareFetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Releases the file regions in a response that is not sent. */
+/** Releases the file regions held by a response that will not be sent. */
 public final class ResponseRegions {
 
     private ResponseRegions() {

@@ -1,6 +1,7 @@
 /**
- * The memory that clients can make a shard use, and who is evicted when it is short. Begin with
- * {@link dev.seedlog.request.memory.MemoryBudget}. Stored state has limits of its own.
+ * Limits the memory that client connections and requests can consume on a shard, and chooses which clients to evict
+ * when memory runs low. Start reading at {@link dev.seedlog.request.memory.MemoryBudget}. Persistent state has separate
+ * limits.
  */
 @NullMarked
 package dev.seedlog.request.memory;
