@@ -11,7 +11,7 @@ import dev.seedlog.metadata.MetadataView;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the current settings of the broker, and those with which single groups override them (KIP-848). */
+/** Resolves group settings from the current broker configuration and any per-group overrides (KIP-848). */
 public final class DynamicGroupConfig {
 
     private final MetadataView metadata;

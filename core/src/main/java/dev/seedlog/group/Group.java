@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A group of any type, as far as offsets, expiry, deletion, listing and the budget depend on it. */
+/**
+ * The view of a group, regardless of its type, that is needed for offset management, expiration, deletion, listing and
+ * memory accounting.
+ */
 public interface Group {
 
     String id();

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Counts what the group coordinators of a shard decide ({@code kafka.server:type=group-coordinator-metrics}). Decisions
- * of earlier coordinators, which are in the log, do not count.
+ * Counts offset commits, rebalances and other group coordinator activity on a shard
+ * ({@code kafka.server:type=group-coordinator-metrics}). Records replayed from the log are not counted.
  */
 public final class GroupCoordinatorMetrics {
 

@@ -4,11 +4,12 @@ import dev.seedlog.env.Probes;
 import dev.seedlog.env.RandomSource;
 
 /**
- * The part of a shard's environment that groups use. Their time comes with each decision.
+ * The shard services that the group coordinator depends on. There is no clock here, because each command is given the
+ * current time.
  *
  * @param random generates member ids
- * @param probes gets the rebalances
- * @param topics follows the metadata of the shard
+ * @param probes receives rebalance events
+ * @param topics tracks topic metadata changes on the shard
  * @param settings the settings that can change while the node runs
  */
 public record GroupEnv(RandomSource random, Probes probes, TopicTracker topics, DynamicGroupConfig settings) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The groups of a coordinator, of all types. An id belongs to one type at a time. */
+/** Holds all groups of one coordinator, by group id. A group id belongs to only one group type at a time. */
 public final class GroupStore {
 
     private final Map<String, Group> byId = new LinkedHashMap<>();

@@ -6,7 +6,10 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 
-/** The rules of one type of groups, on one coordinator. Its own APIs are further methods of the implementation. */
+/**
+ * Implements one group type within a coordinator. This interface has the operations that every type supports;
+ * implementations add methods for their protocol-specific APIs.
+ */
 public interface Groups {
 
     /** The name of the type in ListGroups, such as "classic". */

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Immutable counts of values, in the order of the values. A change takes logarithmic time.
+ * An immutable sorted multiset, which counts the occurrences of each value. Updates take logarithmic time.
  *
- * @param counts has no zeros
+ * @param counts the number of occurrences of each value, never zero
  */
 public record Multiset<T extends Comparable<T>>(TreePMap<T, Integer> counts) {
 

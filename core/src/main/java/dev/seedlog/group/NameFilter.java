@@ -5,7 +5,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The states or types that ListGroups asks for, in any case. A long list does not make a test slow. */
+/**
+ * A case-insensitive state or type filter from a ListGroups request. The names are stored as a set, so matching stays
+ * fast even if the request contains a long list.
+ */
 public final class NameFilter {
 
     private final Set<String> names = new TreeSet<>();

@@ -1,9 +1,9 @@
 package dev.seedlog.group;
 
 /**
- * The reasons for a rebalance: the first ones as text, and the number of the others.
+ * The reasons for a rebalance, for logging. The first few reasons are kept as text and the rest are only counted.
  *
- * @param count the number of all reasons
+ * @param count the total number of reasons
  */
 public record RebalanceReasons(String first, int count) {
 

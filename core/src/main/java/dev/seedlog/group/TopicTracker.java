@@ -23,8 +23,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the metadata deltas of a shard for its groups. A delta costs what it changes and visits no group. Instead,
- * each group compares a version at its next heartbeat.
+ * Lets the groups on a shard detect topic metadata changes cheaply. Applying a metadata delta takes time proportional
+ * to the size of the delta and does not touch any group. Instead, each group checks the tracker's version number on its
+ * next heartbeat.
  */
 public final class TopicTracker {
 

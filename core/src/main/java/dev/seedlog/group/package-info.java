@@ -1,11 +1,13 @@
 /**
- * Groups of all types: their {@link dev.seedlog.group.GroupStore store} and the records of {@code __consumer_offsets}.
+ * The group coordinator. This package contains what all group types have in common, including the
+ * {@link dev.seedlog.group.GroupStore group store} and the {@code __consumer_offsets} record type.
  *
- * <p>Each type has a package that implements {@link dev.seedlog.group.Groups}: {@code classic}, {@code consumer} and
- * {@code streams}. The last two share {@code modern}. {@code offsets} has the committed offsets of all groups, and
- * knows no type. {@code machine} joins them to the replicated machine that a coordinator runs; begin there.
+ * <p>Each group type implements {@link dev.seedlog.group.Groups} in its own subpackage: {@code classic},
+ * {@code consumer}, {@code share} and {@code streams}. The last three build on {@code modern}. The {@code offsets}
+ * package manages committed offsets independently of the group type. Start reading in {@code machine}, which combines
+ * these parts into the coordinator's replicated state machine.
  *
- * <p>Members that are about to join, and all timers, are in no record. They are lost with the coordinator, as clients
+ * <p>Timers and members that are still joining are not persisted. They are lost on coordinator failover, which clients
  * expect.
  */
 @NullMarked

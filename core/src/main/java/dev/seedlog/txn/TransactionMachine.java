@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/** The transactional ids of one partition of {@code __transaction_state}, and the commands for them. */
+/**
+ * The transaction coordinator's state machine for one partition of {@code __transaction_state}. It holds the state of
+ * the partition's transactional ids and provides a command for each transaction API.
+ */
 public final class TransactionMachine implements CoordinatorMachine<TransactionRecord> {
 
     private final MachineTimers<TransactionRecord> timers = new MachineTimers<>();

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Adds partitions to transactions, and verifies for partition leaders that they were added.
+ * Adds partitions to transactions, and lets partition leaders verify that a partition has been added.
  *
- * <p>A producer may begin its next transaction while the markers of the last one are being written. Its request then
- * waits for a few milliseconds. An immediate CONCURRENT_TRANSACTIONS would cost the producer a retry backoff for each
- * transaction.
+ * <p>A producer may start its next transaction while the markers for the previous transaction are still being written.
+ * The coordinator then holds the request for a few milliseconds, because returning CONCURRENT_TRANSACTIONS immediately
+ * would cost the producer a retry backoff on every transaction.
  */
 final class TransactionPartitions {
 
@@ -31,7 +31,7 @@ final class TransactionPartitions {
     private final MachineTimers<TransactionRecord> timers;
     private final Map<String, List<Waiting>> waitingById = new TreeMap<>();
 
-    /** A deferred request, and the partitions that it adds. */
+    /** A request to add partitions that is waiting for the previous transaction to complete. */
     private record Waiting(long request, List<TopicPartition> partitions) {
     }
 
@@ -40,7 +40,7 @@ final class TransactionPartitions {
         this.timers = timers;
     }
 
-    /** Adds partitions. The first ones begin the transaction. */
+    /** Adds partitions, starting a transaction if none is ongoing. */
     Decision<TransactionRecord, ErrorCode> add(String transactionalId, ProducerIdAndEpoch producer,
             List<TopicPartition> partitions, DecisionPoint at) {
         Transaction transaction = requireProducer(transactionalId, producer);

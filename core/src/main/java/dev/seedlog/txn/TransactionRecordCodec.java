@@ -13,8 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the records of {@code __transaction_state}. A key begins with the number of its type, a value with its
- * version. Values have version 0, which every Kafka reads. Only those with a field of KIP-890 need version 1.
+ * Encodes and decodes {@code __transaction_state} records. A key starts with the record type, and a value starts with
+ * its schema version. Values are written in version 0, which every Kafka release can read, unless they use a KIP-890
+ * field and so need version 1.
  */
 public final class TransactionRecordCodec implements RecordCodec<TransactionRecord> {
 

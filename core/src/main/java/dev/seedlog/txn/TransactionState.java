@@ -3,7 +3,8 @@ package dev.seedlog.txn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states of a transactional id, with Kafka's numbers and names. Both protocols share the legal transitions:
+ * The states of a transactional id, using Kafka's numeric ids and names. The table lists the legal transitions for both
+ * the original transaction protocol and transaction version 2 (KIP-890):
  *
  * <pre>
  * from                          to              by
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Ongoing                       Ongoing         more are added
  * Ongoing                       PrepareCommit   EndTxn
  * Ongoing                       PrepareAbort    EndTxn, a timeout, InitProducerId of another producer
- * Empty, Complete*              PrepareAbort    EndTxn of the second protocol, without partitions
+ * Empty, Complete*              PrepareAbort    EndTxn with transaction version 2, without partitions
  * PrepareCommit                 CompleteCommit  all markers are written
  * PrepareAbort                  CompleteAbort   all markers are written
  * Empty, Complete*              (none)          transactional.id.expiration.ms without a transaction

@@ -15,7 +15,10 @@ import java.util.Collection;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The transactional ids of one partition of {@code __transaction_state}, and their last InitProducerId requests. */
+/**
+ * The in-memory state of all transactional ids in one partition of {@code __transaction_state}. Also remembers each
+ * id's latest epoch bump, in order to recognize a retried InitProducerId request.
+ */
 final class Transactions {
 
     private final TreeMap<String, Transaction> byId = new TreeMap<>();

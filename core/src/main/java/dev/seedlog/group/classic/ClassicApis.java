@@ -11,7 +11,7 @@ import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.List;
 
-/** The APIs of classic members. Each type of groups that can have such members implements them. */
+/** The classic group protocol APIs, implemented by every group type that can have classic protocol members. */
 public interface ClassicApis {
 
     /** JoinGroup. In a classic group, the response waits for the next generation. */

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The classic side of a conversion between the protocols: it ends or starts a classic group with live members. */
+/**
+ * Handles the classic group's part in an online protocol migration. An upgrade dissolves a classic group that has live
+ * members, and a downgrade creates a classic group from existing members.
+ */
 public final class ClassicConversion {
 
     private final GroupStore groups;
@@ -27,9 +30,9 @@ public final class ClassicConversion {
     private final Rebalance rebalance;
 
     /**
-     * The members of a classic group of consumers.
+     * One generation of a classic consumer group, in the form that is handed over during a protocol migration.
      *
-     * @param protocol the assignor of the generation
+     * @param protocol the name of the assignor selected for the generation
      */
     public record Generation(int id, String protocol, List<Consumer> members) {
     }

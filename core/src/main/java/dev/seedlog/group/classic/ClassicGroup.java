@@ -27,7 +27,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
-/** A group of the classic protocol: its members, its generation and its state. A decision changes a {@link #copy}. */
+/**
+ * The state of a classic protocol group, including its members and generation. Commands modify a {@link #copy}, never
+ * the stored group.
+ */
 final class ClassicGroup implements Group {
 
     static final String TYPE_NAME = "classic";
@@ -75,7 +78,7 @@ final class ClassicGroup implements Group {
         return Math.max(sizeWithoutPendingMembersBytes() + pendingSizeBytes, recordedSizeBytes);
     }
 
-    /** The store of offsets has another copy of the id. */
+    /** Counts the group id twice, because the offset store keeps its own copy. */
     private long sizeWithoutPendingMembersBytes() {
         return OVERHEAD_BYTES + 2 * StateBudget.sizeBytes(id) + StateBudget.sizeBytes(protocolType)
                 + members.sizeBytes();

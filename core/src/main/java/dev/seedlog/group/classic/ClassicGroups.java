@@ -23,7 +23,7 @@ import dev.seedlog.wire.message.SyncGroupRequest;
 import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.List;
 
-/** The groups of a coordinator that use the classic protocol. Each API has its own class. */
+/** Manages a coordinator's classic protocol groups, delegating each API to the class that handles it. */
 public final class ClassicGroups implements Groups, ClassicApis {
 
     private final RandomSource random;

@@ -7,7 +7,10 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 
-/** Allows offset commits of members of the current generation, and of any client while the group is empty. */
+/**
+ * Validates offset commits to a classic group. Members of the current generation may commit, and so may any client
+ * while the group is empty.
+ */
 final class CommitPermission {
 
     private static final int NO_GENERATION = -1;

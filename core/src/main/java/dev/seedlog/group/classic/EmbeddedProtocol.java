@@ -9,8 +9,8 @@ import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import java.nio.ByteBuffer;
 
 /**
- * Reads and writes the subscriptions and assignments that classic consumers embed in JoinGroup and SyncGroup. Each
- * begins with a version; later versions only append fields.
+ * Reads and writes the subscriptions and assignments that classic consumers embed in JoinGroup and SyncGroup. Both
+ * formats start with a version number, and later versions only append fields.
  */
 public final class EmbeddedProtocol {
 

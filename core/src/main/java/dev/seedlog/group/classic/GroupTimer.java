@@ -4,9 +4,9 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key of a timer.
+ * Identifies a timer that belongs to a classic group or to one of its members.
  *
- * @param memberId null for a timer of the whole group
+ * @param memberId null for a group-level timer
  */
 record GroupTimer(Kind kind, String groupId, @Nullable String memberId) implements Comparable<GroupTimer> {
     private static final Comparator<GroupTimer> ORDER = Comparator.comparing(GroupTimer::kind)

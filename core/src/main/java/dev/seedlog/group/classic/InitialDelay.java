@@ -5,7 +5,7 @@ package dev.seedlog.group.classic;
  *
  * @param isRunning whether the delay is running, so that the generation does not start yet
  * @param newMember whether a member has joined during the current delay
- * @param remainingMs the limit for further extensions
+ * @param remainingMs how much longer the delay may be extended
  */
 record InitialDelay(boolean isRunning, boolean newMember, int remainingMs) {
 

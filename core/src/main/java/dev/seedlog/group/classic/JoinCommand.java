@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A JoinGroup request with the semantics of its version. It does not refer to the receive buffer. */
+/**
+ * Wraps a JoinGroup request and hides the differences between request versions. The protocol metadata is copied, so it
+ * remains valid after the receive buffer is released.
+ */
 public final class JoinCommand {
 
     private static final short FIRST_VERSION_WITH_REBALANCE_TIMEOUT = 1;

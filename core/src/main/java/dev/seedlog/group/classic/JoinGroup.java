@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decides on JoinGroup requests. Most responses wait for the next generation. */
+/** Handles JoinGroup requests. Most responses are deferred until the next generation starts. */
 final class JoinGroup {
 
     private final GroupConfig config;

@@ -12,7 +12,7 @@ import dev.seedlog.wire.message.LeaveGroupResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides on LeaveGroup requests, of members or of an administrator who removes static members (KIP-345). */
+/** Handles LeaveGroup requests, sent by departing members or by an administrator removing static members (KIP-345). */
 final class LeaveGroup {
 
     private final GroupStore groups;

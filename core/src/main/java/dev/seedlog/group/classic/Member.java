@@ -20,14 +20,14 @@ record Member(String id, @Nullable String instanceId, ClientIdentity client, Set
     private static final int OVERHEAD_BYTES = 512;
 
     /**
-     * The values of its last JoinGroup.
+     * The timeouts and protocols from the member's latest JoinGroup request.
      *
      * @param protocols the supported protocols, most preferred first
      */
     record Settings(int rebalanceTimeoutMs, int sessionTimeoutMs, List<Protocol> protocols) {
     }
 
-    /** The steps of a member towards its assignment. */
+    /** How far a member has progressed through JoinGroup and SyncGroup. */
     enum Progress {
         /** It has never been in a generation, and may only learn its id from the response to its JoinGroup. */
         NEW,

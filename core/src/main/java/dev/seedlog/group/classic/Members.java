@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The members of a classic group in the order of their arrival, with the sums that decisions ask for. Its maps are
- * persistent, so a copy takes constant time and a change logarithmic time. An iteration does not see later changes.
+ * The members of a classic group in join order, with running totals such as the number of members that have rejoined.
+ * The maps are persistent data structures, so copying takes constant time and updates take logarithmic time. An
+ * iterator does not see changes made after it was created.
  */
 final class Members {
 

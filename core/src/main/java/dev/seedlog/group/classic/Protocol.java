@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * An assignor that a member supports.
  *
  * @param name the assignor's name
- * @param metadata the member's subscription; a copy
+ * @param metadata a copy of the member's subscription
  */
 public record Protocol(String name, BufferSlice metadata) {
 

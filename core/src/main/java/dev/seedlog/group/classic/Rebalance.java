@@ -26,13 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rebalances of classic groups.
+ * Drives the rebalance protocol for classic groups.
  *
- * <p>After a change of the members, the others get an error for their heartbeats and join again. When all have
- * joined, or the longest rebalance timeout is over, a generation starts with the members that have joined. Its leader
- * computes the assignment, and all members get it with SyncGroup.
+ * <p>When the membership changes, the remaining members get REBALANCE_IN_PROGRESS on their next heartbeat and rejoin.
+ * Once all members have rejoined, or the longest rebalance timeout has expired, a new generation starts with the
+ * members that joined. The group leader computes the assignment, and each member retrieves its part with SyncGroup.
  *
- * <p>All methods change a draft of the group and add to its decision.
+ * <p>The methods modify a working copy (draft) of the group, and add their records, timers and responses to the
+ * decision being built.
  */
 final class Rebalance {
 

@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the topics in the subscriptions of consumers. The coordinator ignores the rest. */
+/** Extracts the subscribed topics from classic consumers' subscription metadata, ignoring all other fields. */
 final class Subscriptions {
 
     /** Later versions only append fields. */

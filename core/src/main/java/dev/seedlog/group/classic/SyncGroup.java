@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decides on SyncGroup requests and heartbeats. */
+/** Handles SyncGroup and Heartbeat requests for classic groups. */
 final class SyncGroup {
 
     private final GroupStore groups;

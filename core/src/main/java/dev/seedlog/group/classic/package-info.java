@@ -1,6 +1,6 @@
 /**
- * Groups of the classic protocol: JoinGroup, SyncGroup, Heartbeat and LeaveGroup.
- * {@link dev.seedlog.group.classic.ClassicGroups} is the way in.
+ * The classic group protocol: JoinGroup, SyncGroup, Heartbeat and LeaveGroup. The entry point is
+ * {@link dev.seedlog.group.classic.ClassicGroups}.
  */
 @NullMarked
 package dev.seedlog.group.classic;

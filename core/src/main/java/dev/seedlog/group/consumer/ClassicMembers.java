@@ -29,9 +29,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the classic members of consumer groups. JoinGroup acts as a full heartbeat, and its generation is the member
- * epoch. SyncGroup returns the current assignment, and Heartbeat asks the member to join when that can change. No
- * member is the leader, and none waits for another.
+ * Lets classic protocol clients be members of a KIP-848 consumer group. JoinGroup is treated as a full consumer group
+ * heartbeat, with the member epoch serving as the generation id. SyncGroup returns the member's current assignment, and
+ * Heartbeat tells the member to rejoin when that assignment can change. There is no group leader, and members do not
+ * wait for each other to join.
  */
 final class ClassicMembers {
 
@@ -56,7 +57,8 @@ final class ClassicMembers {
             return Decision.immediate(JoinGroupResponse.builder().errorCode(ErrorCode.MEMBER_ID_REQUIRED.code())
                     .memberId(memberId).protocolName(null).build());
         }
-        // A static member keeps its vote, because another assignor would move the partitions of all members.
+        // A static member keeps its preferred assignor, because switching assignors would affect every member's
+        // partitions.
         String assignor = before == null ? null : before.metadata().assignor();
         ModernMember<Uuid, ConsumerMetadata> member = draft.update(before, memberId,
                 EmbeddedAssignments.metadata(command.instanceId(), command.client(), sent, command.rebalanceTimeoutMs(),

@@ -17,7 +17,9 @@ import dev.seedlog.metadata.TopicImage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One decision on a consumer group. It adds subscriptions and assignors to the steps that all modern groups share. */
+/**
+ * A pending update to a consumer group. Extends {@link GroupDraft} with subscription handling and partition assignment.
+ */
 final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
 
     private final GroupContext context;
@@ -25,7 +27,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     private final ConsumerGroup group;
     private final int epochBefore;
 
-    /** Begins a decision on a group that no other object refers to. */
+    /** Starts an update on a private copy of a group. */
     ConsumerDraft(GroupContext context, ConsumerGroupConfig config, ConsumerGroup copy,
             DecisionBuilder<GroupRecord> decision) {
         super(context, config, copy, decision, (groupId, later) -> of(context, config, groupId, later));
@@ -36,7 +38,7 @@ final class ConsumerDraft extends GroupDraft<Uuid, ConsumerMetadata> {
     }
 
     /**
-     * Begins a decision on a stored group.
+     * Starts an update to a stored group.
      *
      * @throws RejectedException with GROUP_ID_NOT_FOUND if it does not exist or has another type
      */

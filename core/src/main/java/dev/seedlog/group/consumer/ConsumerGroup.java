@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** A group of the consumer protocol. It can have classic members too, during an upgrade or a downgrade. */
+/** The state of a KIP-848 consumer group. During an upgrade or downgrade, some members may use the classic protocol. */
 final class ConsumerGroup extends ModernGroup<Uuid, ConsumerMetadata> {
 
     static final String TYPE_NAME = "consumer";
@@ -32,9 +32,10 @@ final class ConsumerGroup extends ModernGroup<Uuid, ConsumerMetadata> {
     private long scanBytes;
 
     /**
-     * Facts about the subscribed topics, which hold while {@code topics} and the tracker's version stay the same.
+     * The cached metadata hash and partition count of the subscribed topics. Valid as long as {@code topics} and the
+     * topic tracker's version are unchanged.
      *
-     * @param hash their {@link TopicTracker#hash}
+     * @param hash the {@link TopicTracker#hash} of the topics
      */
     private record TopicSummary(Multiset<String> topics, long version, long hash, long partitions) {
     }

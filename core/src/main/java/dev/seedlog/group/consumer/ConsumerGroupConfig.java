@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The settings of consumer groups. A group can override these defaults under their names without "group.":
+ * Consumer group settings. A group can override each of the following broker defaults, within the given bounds, by
+ * setting a group config of the same name without the "group." prefix:
+ *
  * <ul>
  * <li>{@code group.consumer.session.timeout.ms}, from {@code group.consumer.min.session.timeout.ms} to
  *     {@code group.consumer.max.session.timeout.ms};
@@ -29,7 +31,7 @@ final class ConsumerGroupConfig extends ModernGroupConfig {
     private final List<Assignor> assignors = new ArrayList<>();
     private final MigrationPolicy migrationPolicy;
 
-    /** The conversions that {@code group.consumer.migration.policy} allows for groups with members. */
+    /** The protocol migrations that {@code group.consumer.migration.policy} allows for non-empty groups. */
     enum MigrationPolicy {
         BIDIRECTIONAL, UPGRADE, DOWNGRADE, DISABLED;
 

@@ -23,8 +23,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on ConsumerGroupHeartbeat requests. One request updates its member, computes the group's target if that is
- * due, and moves the member one step towards its target. A null field is unchanged.
+ * Handles ConsumerGroupHeartbeat requests. A heartbeat updates the member's metadata, recomputes the group's target
+ * assignment if that is due, and advances the member one reconciliation step towards its target. A null request field
+ * means that the value has not changed since the last heartbeat.
  */
 final class ConsumerGroupHeartbeat {
 

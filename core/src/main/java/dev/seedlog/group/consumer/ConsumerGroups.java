@@ -26,7 +26,7 @@ import dev.seedlog.wire.message.SyncGroupResponse;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The groups of a coordinator that use the consumer protocol (KIP-848), also for their classic members. */
+/** Manages a coordinator's KIP-848 consumer groups, including requests from their classic protocol members. */
 public final class ConsumerGroups extends ModernGroups implements ClassicApis {
 
     public static final String TYPE_NAME = ConsumerGroup.TYPE_NAME;
@@ -54,9 +54,10 @@ public final class ConsumerGroups extends ModernGroups implements ClassicApis {
     }
 
     /**
-     * ConsumerGroupHeartbeat with the semantics of a version.
+     * Handles a ConsumerGroupHeartbeat request of the given version.
      *
-     * @param mayDescribe selects the topics that the client may know; a long scan keeps it beyond the turn
+     * @param mayDescribe tests whether the client may describe a topic; a long regular expression scan retains it
+     *     beyond the current event loop iteration
      */
     public Command<GroupRecord, ConsumerGroupHeartbeatResponse> heartbeat(ConsumerGroupHeartbeatRequest request,
             short version, ClientIdentity client, Predicate<String> mayDescribe) {

@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that a member of a consumer group has sent about itself.
+ * The metadata that a consumer group member has reported, such as its subscription and rack.
  *
- * @param assignor the assignor that it prefers, if any
- * @param classic null unless it uses the classic protocol
+ * @param assignor the member's preferred assignor, if any
+ * @param classic null unless the member uses the classic protocol
  */
 record ConsumerMetadata(@Nullable String instanceId, @Nullable String rack, ClientIdentity client,
         Subscription subscription, int rebalanceTimeoutMs, @Nullable String assignor, @Nullable Classic classic)
@@ -22,7 +22,7 @@ record ConsumerMetadata(@Nullable String instanceId, @Nullable String rack, Clie
             new ConsumerMetadata(null, null, new ClientIdentity("", ""), Subscription.NONE, -1, null, null);
 
     /**
-     * The values of a member's last JoinGroup.
+     * The session timeout and protocols from a classic member's latest JoinGroup request.
      *
      * @param protocols most preferred first
      */

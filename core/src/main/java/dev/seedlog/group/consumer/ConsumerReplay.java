@@ -25,7 +25,7 @@ import dev.seedlog.wire.coordinator.ConsumerGroupTargetAssignmentMetadataKey;
 import dev.seedlog.wire.coordinator.ConsumerGroupTargetAssignmentMetadataValue;
 import java.util.List;
 
-/** Applies the records of consumer groups. */
+/** Rebuilds consumer group state from {@code __consumer_offsets} records. */
 final class ConsumerReplay extends ModernReplay<Uuid, ConsumerMetadata, ConsumerGroup> {
 
     ConsumerReplay(GroupStore groups) {

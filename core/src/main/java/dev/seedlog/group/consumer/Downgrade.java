@@ -18,18 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a consumer group to a classic one when only classic members are left. The conversion is a decision of its
- * own, so its failure cannot keep a dead member in the group. A group whose conversion does not fit into one batch
- * continues as a consumer group.
+ * Converts a consumer group to a classic group when only classic protocol members remain. The conversion is written
+ * separately from the change that triggered it, so a failed conversion cannot prevent a dead member from being removed.
+ * If the conversion's records do not fit in one batch, the group remains a consumer group.
  *
- * <p>The classic group begins with a rebalance, unless a static member has only changed its protocol (KIP-345).
+ * <p>The new classic group starts with a rebalance, unless the only change was a static member (KIP-345) switching
+ * protocols.
  */
 final class Downgrade {
 
     private static final Logger LOG = LoggerFactory.getLogger(Downgrade.class);
     private static final long BACKOFF_NANOS = Nanos.ofMillis(10_000);
 
-    /** The key of the timer for the conversion. */
+    /** Identifies the timer that triggers a group's downgrade. */
     private record DowngradeTimer(String groupId) implements Comparable<DowngradeTimer> {
         @Override
         public int compareTo(DowngradeTimer other) {
@@ -40,7 +41,7 @@ final class Downgrade {
     private Downgrade() {
     }
 
-    /** Converts the group after a decision, which began at the group epoch {@code epochBefore}. */
+    /** Schedules a downgrade after this decision. {@code epochBefore} is the group epoch before the decision. */
     static void scheduleIfAllowed(GroupContext context, ConsumerGroupConfig config, ConsumerGroup group,
             int epochBefore,
             DecisionBuilder<GroupRecord> decision) {

@@ -17,7 +17,10 @@ import dev.seedlog.wire.message.ConsumerProtocolAssignment;
 import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import org.jspecify.annotations.Nullable;
 
-/** Translates between the topic names of classic members and the topic ids of a consumer group. */
+/**
+ * Translates between classic protocol subscriptions and assignments, which use topic names, and consumer group
+ * assignments, which use topic ids.
+ */
 final class EmbeddedAssignments {
 
     private EmbeddedAssignments() {

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Describes a consumer group for its assignor. Each distinct subscription is translated once. */
+/** Builds the assignor's input from a consumer group. Each distinct subscription is converted only once. */
 final class GroupSpecs {
 
     private GroupSpecs() {

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The subscriptions of all members of a group; immutable. Equal subscriptions share one object, so a member that joins
- * with a known subscription changes one count.
+ * An immutable summary of all subscriptions in a group. Members with equal subscriptions share one object, so adding a
+ * member with an already known subscription only increments a counter.
  *
- * @param topics counts the distinct subscriptions and resolved expressions that have a topic
- * @param regexes counts the distinct subscriptions that have a regular expression
+ * @param topics for each topic, the number of distinct subscriptions and resolved regular expressions that include it
+ * @param regexes for each regular expression, the number of distinct subscriptions that use it
  * @param resolved the topics that each regular expression selects, sorted
- * @param sizeBytes an estimate of the heap that all this takes
+ * @param sizeBytes the estimated heap usage of this object
  */
 record GroupSubscriptions(TreePMap<Subscription, Shared> distinct, Multiset<String> topics, Multiset<String> regexes,
         TreePMap<String, List<String>> resolved, long sizeBytes) {
@@ -26,7 +26,7 @@ record GroupSubscriptions(TreePMap<Subscription, Shared> distinct, Multiset<Stri
 
     private static final int ENTRY_BYTES = 64;
 
-    /** A subscription and the number of its members. */
+    /** A subscription and the number of members that use it. */
     record Shared(Subscription subscription, int members) {
     }
 

@@ -10,8 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the topics of regular expressions up to date. A heartbeat of a subscriber starts a scan with that member's
- * permissions, and a heartbeat records its result. Timers only continue long scans, so the budget checks all growth.
+ * Keeps the topics matched by regular expression subscriptions up to date. A subscriber's heartbeat starts a scan of
+ * topic names, using that member's permissions. Timers continue a long scan, but only a heartbeat stores the result.
+ * This ensures that all state growth is checked against the memory budget, which timers bypass.
  */
 final class RegexResolver {
 

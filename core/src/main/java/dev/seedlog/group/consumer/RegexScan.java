@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches a regular expression against topic names, in slices, so that no turn takes long. A finished scan tells which
- * topics and ACLs it has seen, so that the next one needs only the new topics.
+ * Matches a regular expression against topic names in small steps, to avoid blocking the event loop. A finished scan
+ * remembers which topic creations and ACL version it covered, so the next scan usually only has to check new topics.
  */
 final class RegexScan {
 
@@ -34,7 +34,7 @@ final class RegexScan {
     private final FullScan lastFull;
     private final @Nullable Work work;
 
-    /** The start of the last scan of all topics. */
+    /** The start time and ACL version of the most recent scan of all topics. */
     private record FullScan(long startNanos, long aclVersion) {
     }
 

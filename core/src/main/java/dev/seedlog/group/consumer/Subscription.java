@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The topics that a member wants to read.
  *
  * @param topics sorted and distinct
- * @param regex selects further topics; empty if there is none
+ * @param regex a regular expression that matches additional topics; empty if there is none
  */
 record Subscription(List<String> topics, String regex) implements Comparable<Subscription> {
 

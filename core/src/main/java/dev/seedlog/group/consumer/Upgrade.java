@@ -26,7 +26,7 @@ import dev.seedlog.wire.message.ConsumerProtocolSubscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts a classic group with live members when the first member of the consumer protocol joins it. */
+/** Converts a live classic group to a consumer group when the first member using the KIP-848 protocol joins. */
 final class Upgrade {
 
     private static final Logger LOG = LoggerFactory.getLogger(Upgrade.class);
@@ -42,7 +42,8 @@ final class Upgrade {
     }
 
     /**
-     * Begins the decision on a join. The group may be new, or replace an empty or a classic one. Its offsets stay.
+     * Starts the update for a joining member. The consumer group is created if necessary, and may replace a classic
+     * group. Committed offsets are preserved.
      *
      * @throws RejectedException with GROUP_ID_NOT_FOUND if the group has another type and cannot be converted
      */

@@ -1,9 +1,10 @@
 /**
- * Groups of the consumer protocol (KIP-848), in which the coordinator assigns the partitions. This package has their
- * subscriptions, records and classic members; epochs and reconciliation are in {@code modern}.
+ * Consumer groups that use the KIP-848 protocol, in which the coordinator assigns partitions. This package handles
+ * subscriptions, record formats and members that still use the classic protocol. Epochs and reconciliation are in
+ * {@code modern}.
  *
- * <p>{@link dev.seedlog.group.consumer.ConsumerGroups} is the way in, and {@code ConsumerGroupHeartbeat} the place to
- * begin reading.
+ * <p>The entry point is {@link dev.seedlog.group.consumer.ConsumerGroups}. Start reading at
+ * {@code ConsumerGroupHeartbeat}.
  */
 @NullMarked
 package dev.seedlog.group.consumer;

@@ -13,9 +13,10 @@ import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the decisions of a {@link GroupMachine} against the limits for its groups and offsets.
+ * Estimates how much group and offset state a {@link GroupMachine} decision would add, and rejects the decision if that
+ * exceeds the memory budget.
  *
- * @param ofOffsets creates the group of an offset that has none
+ * @param ofOffsets the group type to create when an offset is committed for a group that does not exist
  */
 record GroupBudget(GroupStore groups, Groups ofOffsets, OffsetStore offsets, EntrySizes sizes) {
 

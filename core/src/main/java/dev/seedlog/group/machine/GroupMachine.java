@@ -44,8 +44,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups and committed offsets of a partition of {@code __consumer_offsets}. It has a command for each API that all
- * types of groups share, and {@link #of} leads to the others.
+ * The group coordinator's state machine, holding the groups and committed offsets in one partition of
+ * {@code __consumer_offsets}. It provides a command for each API that is common to all group types. Use {@link #of} to
+ * reach the type-specific APIs.
  */
 public final class GroupMachine implements CoordinatorMachine<GroupRecord> {
 

@@ -11,12 +11,12 @@ import dev.seedlog.wire.coordinator.OffsetCommitValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the records of {@code __consumer_offsets}. A key starts with the number of its type, a value with its
- * version.
+ * Encodes and decodes {@code __consumer_offsets} records. A key starts with the record type, and a value starts with
+ * its schema version.
  *
- * <p>The records of modern groups have only version 0. Other values have version 3, which every Kafka since 2.1 reads.
- * Offsets with their own expiry need version 1. Offsets with a topic id have version 4, which every Kafka since 3.5
- * reads (KIP-915).
+ * <p>Consumer, share and streams group records have only version 0. Classic group metadata and offsets are written in
+ * version 3, which Kafka 2.1 and later can read, with two exceptions. An offset with an explicit expiration time needs
+ * version 1. An offset with a topic id uses version 4, which Kafka 3.5 and later can read (KIP-915).
  */
 public final class GroupRecordCodec implements RecordCodec<GroupRecord> {
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The types of groups. Each has a package with its {@link Groups}, and one line here with its records. */
+/** The supported group types. Each constant names the type's {@link Groups} implementation and its record types. */
 enum GroupType {
     CLASSIC(ClassicGroups::new, List.of(CoordinatorRecordType.GROUP_METADATA)),
     CONSUMER(ConsumerGroups::new, ConsumerGroups.RECORD_TYPES),

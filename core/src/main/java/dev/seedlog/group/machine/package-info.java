@@ -1,4 +1,4 @@
-/** The groups of a partition of {@code __consumer_offsets} as a replicated machine. */
+/** The group coordinator's replicated state machine, with one instance per {@code __consumer_offsets} partition. */
 @NullMarked
 package dev.seedlog.group.machine;
 

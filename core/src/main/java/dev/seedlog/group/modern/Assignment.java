@@ -10,8 +10,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable set of partitions, sorted by topic and number. Each has the member epoch in which it was assigned
- * (KIP-1251), which is 0 in a target and in a client's list.
+ * An immutable set of partitions, sorted by topic and partition number. Each partition carries the member epoch in
+ * which it was assigned (KIP-1251). That epoch is 0 in a target assignment and in a list reported by a client.
  *
  * @param <K> identifies a topic; in a streams group, a subtopology
  */
@@ -22,13 +22,13 @@ public final class Assignment<K extends Comparable<K>> {
     /** The partition number in the upper half, and the epoch in the lower one. */
     private final long[] entries;
 
-    /** Selects partitions. */
+    /** A predicate on a topic and partition number. */
     @FunctionalInterface
     public interface Filter<K> {
         boolean test(K topic, int partition);
     }
 
-    /** Converts the partitions of one topic, such as to a structure of a message. */
+    /** Converts one topic's partitions to another form, such as an element of a protocol message. */
     @FunctionalInterface
     public interface TopicMapper<K, T> {
         T map(K topic, IntList partitions, IntList epochs);
@@ -44,7 +44,7 @@ public final class Assignment<K extends Comparable<K>> {
         return (Assignment<K>) EMPTY;
     }
 
-    /** A builder with room for {@code capacity} partitions, which grows as needed. */
+    /** Creates a builder that initially holds up to {@code capacity} partitions and grows as needed. */
     public static <K extends Comparable<K>> Builder<K> builder(int capacity) {
         return new Builder<>(capacity);
     }
@@ -189,7 +189,10 @@ public final class Assignment<K extends Comparable<K>> {
         return order != 0 ? order : Integer.compare(partition, otherPartition);
     }
 
-    /** Collects partitions in any order; ascending order is fastest. The first of two equal partitions counts. */
+    /**
+     * Collects partitions in any order, although ascending order is fastest. If a partition is added twice, the first
+     * entry wins.
+     */
     public static final class Builder<K extends Comparable<K>> {
         private Object[] topics;
         private long[] entries;

@@ -4,8 +4,9 @@ import dev.seedlog.wire.IntList;
 import java.util.BitSet;
 
 /**
- * Collects the partitions that a request claims for a member. Of those that the member does not own, only the first is
- * kept, which is enough to fence it. So the result is small whatever the size of the request.
+ * Collects the partitions that a member reports as owned in a request. If the request lists partitions that the member
+ * does not own, only the first is kept, which is enough to fence the member. The result therefore stays small
+ * regardless of the request size.
  */
 public final class Claims<K extends Comparable<K>> {
 

@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The partitions that a member owns, as far as the coordinator knows.
  *
- * @param previousEpoch the epoch that the member still has if the response with the last change was lost
+ * @param previousEpoch the epoch that the member will still be using if it missed the response carrying the latest
+ *     change
  * @param assigned the partitions that the member may keep
- * @param revoking the partitions that the member must revoke, and owns until it reports that
+ * @param revoking the partitions that the member must revoke; it owns them until it confirms the revocation
  */
 public record CurrentAssignment<K extends Comparable<K>>(int epoch, int previousEpoch, MemberState state,
         Assignment<K> assigned, Assignment<K> revoking) {

@@ -23,11 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One decision on a {@link ModernGroup}. Each step changes a copy of the group, and adds the records and timers for
- * that change. Nothing takes effect before {@link #finish} and the append.
+ * A pending update to a {@link ModernGroup}. Each method modifies a copy of the group and collects the records and
+ * timers for that change. Nothing takes effect until {@link #finish} is called and the records are appended.
  *
- * <p>A large target needs several batches, and a failover can keep only the first. So a new group epoch is the first
- * record, and the target's epoch follows the targets. The next coordinator then computes the target again.
+ * <p>A large target assignment spans several batches, and the later batches can be lost in a failover. To make this
+ * detectable, the new group epoch is written first, and the target assignment epoch is written after the members'
+ * targets. After a partial write, the next coordinator sees a stale target assignment and recomputes it.
  */
 public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetadata> {
 
@@ -42,13 +43,13 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
     private final List<GroupRecord> records = new ArrayList<>();
     private boolean hasNewEpoch;
 
-    /** Begins a later decision on a stored group of the same type, for a timer. */
+    /** Creates a new draft of a stored group of the same type when one of the group's timers fires. */
     @FunctionalInterface
     protected interface Reopener<K extends Comparable<K>, M extends MemberMetadata> {
         GroupDraft<K, M> reopen(String groupId, DecisionBuilder<GroupRecord> decision);
     }
 
-    /** Begins a decision on a copy of a group. The reopener must not refer to that copy. */
+    /** Starts an update on a copy of a group. The reopener must not refer to that copy. */
     protected GroupDraft(GroupContext context, ModernGroupConfig config, ModernGroup<K, M> copy,
             DecisionBuilder<GroupRecord> decision, Reopener<K, M> reopener) {
         this.context = context;
@@ -147,7 +148,7 @@ public abstract class GroupDraft<K extends Comparable<K>, M extends MemberMetada
         }
     }
 
-    /** Removes a member. Its partitions are released at once. */
+    /** Removes a member. Its partitions are released immediately. */
     public void remove(ModernMember<K, M> member, String reason) {
         delete(member);
         metadataRemoved(member.metadata());

@@ -4,7 +4,9 @@ import dev.seedlog.machine.RejectedException;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** The rules that the heartbeats of all modern groups share. Each check throws a {@link RejectedException}. */
+/**
+ * Heartbeat validation shared by consumer, share and streams groups. A failed check throws {@link RejectedException}.
+ */
 public final class HeartbeatRules {
 
     /** The value of a number that a heartbeat leaves unchanged. */
@@ -24,7 +26,7 @@ public final class HeartbeatRules {
         return sent == UNCHANGED ? last : sent;
     }
 
-    /** Rejects blank ids with INVALID_REQUEST. Null stands for an id that the request may lack. */
+    /** Rejects blank ids with INVALID_REQUEST. Null stands for an id that the request may omit. */
     public static void requireIds(String groupId, @Nullable String memberId, @Nullable String instanceId,
             @Nullable String rackId) {
         require(memberId == null || !memberId.isBlank(), "MemberId can't be empty.");

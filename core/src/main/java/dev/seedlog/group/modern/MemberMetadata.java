@@ -2,7 +2,7 @@ package dev.seedlog.group.modern;
 
 import org.jspecify.annotations.Nullable;
 
-/** The values that a member has sent about itself. Each type of groups adds its own. */
+/** The metadata that a member has reported about itself. Each group type adds its own fields. */
 public interface MemberMetadata {
 
     /** The {@code group.instance.id} of a static member. */

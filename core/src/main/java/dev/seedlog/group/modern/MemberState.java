@@ -1,6 +1,6 @@
 package dev.seedlog.group.modern;
 
-/** The progress of a member towards its target. {@link Reconciliation} has the transitions. */
+/** A member's progress towards its target assignment. {@link Reconciliation} defines the transitions. */
 public enum MemberState {
     /** The member has all partitions of the target of its epoch. */
     STABLE,

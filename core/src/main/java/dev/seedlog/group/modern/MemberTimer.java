@@ -3,7 +3,7 @@ package dev.seedlog.group.modern;
 import java.util.Comparator;
 import java.util.Locale;
 
-/** The key of a timer that removes a member when it expires. */
+/** Identifies a session or rebalance timer. When the timer expires, the member is removed from the group. */
 record MemberTimer(Kind kind, String groupId, String memberId) implements Comparable<MemberTimer> {
 
     private static final Comparator<MemberTimer> ORDER = Comparator.comparing(MemberTimer::kind)

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The state of a group with member epochs. Its maps are persistent, so a copy takes constant time. A stored group never
- * changes: records and decisions change a copy.
+ * The state common to consumer, share and streams groups. A stored group is never modified: commands and log replay
+ * work on a copy. The maps are persistent data structures, so copying takes constant time.
  *
- * @param <K> identifies a topic in its assignments
- * @param <M> the metadata of its members
+ * @param <K> the type that identifies a topic in assignments
+ * @param <M> the member metadata type
  */
 public abstract class ModernGroup<K extends Comparable<K>, M extends MemberMetadata> implements Group {
 

@@ -6,8 +6,9 @@ import dev.seedlog.base.config.GroupConfigKey;
 import dev.seedlog.group.DynamicGroupConfig;
 
 /**
- * The settings that each type of modern groups has under its own name, such as {@code
- * group.consumer.session.timeout.ms}. A group can override the times, within the broker's limits.
+ * The settings that consumer, share and streams groups each define under their own prefix, such as
+ * {@code group.consumer.session.timeout.ms}. A group can override the timeouts and intervals within the broker's
+ * limits.
  */
 public class ModernGroupConfig {
 

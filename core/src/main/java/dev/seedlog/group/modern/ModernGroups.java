@@ -6,7 +6,7 @@ import dev.seedlog.machine.DecisionBuilder;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 
-/** The groups of one type with member epochs. All such types protect their offsets by the same rules. */
+/** Base class for group types that use member epochs to validate offset commits and offset fetches. */
 public abstract class ModernGroups implements Groups {
 
     /**

@@ -1,6 +1,9 @@
 package dev.seedlog.group.modern;
 
-/** A member of a {@link ModernGroup}. Each component but the id has its own record. */
+/**
+ * A member of a {@link ModernGroup}. Its metadata, target assignment and current assignment are stored in separate log
+ * records.
+ */
 public record ModernMember<K extends Comparable<K>, M extends MemberMetadata>(String id, M metadata,
         Assignment<K> target, CurrentAssignment<K> current) {
 

@@ -4,7 +4,7 @@ import dev.seedlog.group.GroupRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the records of one group in the formats of its type. A null value gives a tombstone. */
+/** Creates the log records for one group, in the formats of its group type. A null value produces a tombstone. */
 public interface ModernRecords<K extends Comparable<K>, M extends MemberMetadata> {
 
     /** The group epoch, with all that the group has derived it from. */
@@ -18,7 +18,7 @@ public interface ModernRecords<K extends Comparable<K>, M extends MemberMetadata
 
     GroupRecord current(String memberId, @Nullable CurrentAssignment<K> value);
 
-    /** The tombstones of the group epoch and of the type's further records, in the order that Kafka needs. */
+    /** Tombstones for the group epoch record and any type-specific records, in the order that Kafka requires. */
     List<GroupRecord> lastTombstones();
 
     /** The tombstones of a member, in the order that Kafka needs. */

@@ -9,10 +9,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the records of one type of modern groups. Compaction removes earlier records, so any value can be the first
- * of its group or member, and a tombstone may find nothing to delete. In all methods, a null value is a tombstone.
+ * Base class for rebuilding consumer, share or streams groups from log records. Because the log is compacted, any
+ * record may be the first to mention its group or member, and a tombstone may have nothing to delete. In all methods, a
+ * null value represents a tombstone.
  *
- * @param <G> the groups of the type
+ * @param <G> the group class
  */
 public abstract class ModernReplay<K extends Comparable<K>, M extends MemberMetadata, G extends ModernGroup<K, M>> {
 

@@ -5,7 +5,7 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.OffsetCommitRequest;
 import dev.seedlog.wire.message.OffsetFetchRequest;
 
-/** Validates the member and its epoch in the requests for the offsets of a {@link ModernGroup}. */
+/** Validates the member id and member epoch in offset commit and offset fetch requests for a {@link ModernGroup}. */
 final class OffsetPermission {
 
     private static final short FIRST_VERSION_WITH_MEMBER_EPOCH = 9;

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.pcollections.TreePMap;
 
 /**
- * The number of members that own each partition; immutable. While a compacted log is replayed, a partition can have
- * two owners for a while, because the record that released it is gone (KAFKA-19862). Counts are right again when both
- * members have their last records.
+ * An immutable count of how many members own each partition. During replay of a compacted log, a partition can
+ * temporarily have two owners, because the record in which the old owner released it has been compacted away
+ * (KAFKA-19862). The counts are correct again once the latest records of both members have been replayed.
  */
 public final class OwnerCounts<K extends Comparable<K>> {
 

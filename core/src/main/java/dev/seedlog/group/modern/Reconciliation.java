@@ -3,19 +3,23 @@ package dev.seedlog.group.modern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a member one step towards its target, so that no partition ever has two owners (KIP-848). The first row that
- * applies decides:
+ * Advances a member one step towards its target assignment, while ensuring that no partition ever has two owners
+ * (KIP-848). The first matching row determines the result:
  *
  * <table>
  * <caption>The next state of a member</caption>
- * <tr><th>the member</th><th>state</th><th>epoch</th><th>partitions</th></tr>
- * <tr><td>may own one that it was asked to revoke</td><td>UNREVOKED</td><td>its own</td><td>unchanged</td></tr>
- * <tr><td>may own one outside its target</td><td>UNREVOKED</td><td>its own</td><td>revokes those</td></tr>
- * <tr><td>lacks one that another member owns</td><td>UNRELEASED</td><td>the target's</td><td>gets the others</td></tr>
- * <tr><td>otherwise</td><td>STABLE</td><td>the target's</td><td>the target</td></tr>
+ * <tr><th>Condition</th><th>State</th><th>Member epoch</th><th>Partitions</th></tr>
+ * <tr><td>The member may still own a partition that it was asked to revoke</td>
+ *     <td>UNREVOKED</td><td>unchanged</td><td>unchanged</td></tr>
+ * <tr><td>The member may own partitions that are not in its target</td>
+ *     <td>UNREVOKED</td><td>unchanged</td><td>must revoke those partitions</td></tr>
+ * <tr><td>Another member still owns a partition in the target</td>
+ *     <td>UNRELEASED</td><td>target epoch</td><td>gets the rest of the target</td></tr>
+ * <tr><td>Otherwise</td>
+ *     <td>STABLE</td><td>target epoch</td><td>gets the entire target</td></tr>
  * </table>
  *
- * <p>The first row holds even if the target has returned the partition to the member in the meantime (KAFKA-16147).
+ * <p>The first row applies even if a newer target assignment gives the partition back to the member (KAFKA-16147).
  */
 public final class Reconciliation {
 

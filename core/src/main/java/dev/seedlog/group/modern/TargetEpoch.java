@@ -3,7 +3,7 @@ package dev.seedlog.group.modern;
 /**
  * The group epoch for which the target assignment was computed.
  *
- * @param timestampMs the time at which it was computed or lost its last member; 0 if unknown
+ * @param timestampMs when the target assignment was computed or the last member left; 0 if unknown
  */
 public record TargetEpoch(int epoch, long timestampMs) {
 

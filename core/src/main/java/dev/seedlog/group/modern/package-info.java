@@ -1,9 +1,11 @@
 /**
- * The parts that all groups with member epochs share (KIP-848): members, target assignment, reconciliation and
- * sessions. Subscriptions, assignors and the formats of records belong to each type.
+ * Code shared by the "modern" group types (consumer, share and streams), which all follow the KIP-848 model:
+ * membership, target assignments, reconciliation and sessions. Each group type supplies its own subscriptions,
+ * assignors and record formats.
  *
- * <p>A change of members or topics raises the group epoch. An assignor then computes a target for that epoch, and each
- * member moves to its target with its own heartbeats. Begin with {@link dev.seedlog.group.modern.Reconciliation}.
+ * <p>A membership or topic change bumps the group epoch. An assignor then computes a target assignment for that epoch,
+ * and each member converges to its target independently, through its heartbeats. Start reading at
+ * {@link dev.seedlog.group.modern.Reconciliation}.
  */
 @NullMarked
 package dev.seedlog.group.modern;

@@ -33,7 +33,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes groups and offsets: on request, after their retention, and with their topics. */
+/**
+ * Deletes groups and committed offsets on request, when their retention period expires, or when the offsets' topic is
+ * deleted.
+ */
 public final class GroupExpiration {
 
     private final GroupConfig config;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decides on OffsetCommit requests of clients that may commit. */
+/** Creates the records and the response for an OffsetCommit request. The caller has already validated the member. */
 public final class OffsetCommit {
 
     private static final long NO_RETENTION = -1;

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The committed offsets of a coordinator by group, topic and partition. */
+/** Holds a coordinator's committed offsets, indexed by group, topic and partition. */
 public final class OffsetStore {
 
     private static final SortedMap<String, SortedMap<Integer, CommittedOffset>> NOTHING =

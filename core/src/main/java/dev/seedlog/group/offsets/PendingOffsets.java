@@ -15,10 +15,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets that were committed in open transactions (KIP-98), by producer. They take effect with the commit marker.
+ * Holds the offset commits of open transactions (KIP-98), by producer. The offsets take effect when the transaction's
+ * commit marker is written.
  *
- * <p>If there are several commits for a partition, the last one in the log wins, as in compaction. So a commit removes
- * the pending ones before it.
+ * <p>If a partition has several offset commits, the latest in log order wins, which is consistent with log compaction.
+ * When a commit takes effect, it therefore discards the partition's earlier pending commits.
  */
 public final class PendingOffsets {
 
@@ -31,9 +32,9 @@ public final class PendingOffsets {
     private final EntrySizes sizes;
 
     /**
-     * A pending offset.
+     * An offset commit in an open transaction.
      *
-     * @param recordOffset the offset of its record
+     * @param recordOffset the log offset of the offset commit record
      */
     public record Pending(OffsetCommitKey key, OffsetCommitValue value, long recordOffset) {
     }

@@ -25,7 +25,10 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One decision on a share group. It adds the states of partitions to the steps that all modern groups share. */
+/**
+ * A pending update to a share group. Extends {@link GroupDraft} with the initialization and deletion of share partition
+ * state.
+ */
 final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
 
     private final TopicTracker tracker;
@@ -41,7 +44,7 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
     }
 
     /**
-     * Begins a decision on a stored group.
+     * Starts an update to a stored group.
      *
      * @throws RejectedException with GROUP_ID_NOT_FOUND if it does not exist or has another type
      */
@@ -120,7 +123,7 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
     }
 
     /**
-     * Begins to initialize the subscribed partitions that have no state. A partition that was added to a known topic
+     * Starts initializing the subscribed partitions that have no state. A partition that was added to a known topic
      * starts at 0, because the group has never been able to skip its records (KAFKA-20742).
      *
      * @return null if there are none, or if another change is running
@@ -139,13 +142,13 @@ final class ShareDraft extends GroupDraft<Uuid, ShareMetadata> {
         return initialize(startOffsets);
     }
 
-    /** Begins to initialize or reset existing partitions. */
+    /** Starts initializing or resetting the share state of existing partitions. */
     StateChange initialize(SortedMap<TopicPartitionId, Long> startOffsets) {
         setStates(group.states().beginInitialization(toAssignment(startOffsets.keySet()), tracker.topics()));
         return begin(StateChange.Kind.INITIALIZE, startOffsets);
     }
 
-    /** Begins to delete the states of topics that the group knows. */
+    /** Starts deleting the share state of topics that the group tracks. */
     StateChange delete(Set<Uuid> topicIds) {
         SortedMap<TopicPartitionId, Long> partitions = new TreeMap<>();
         for (Uuid id : topicIds) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A share group: its members, and the partitions for which it has a state. */
+/** A share group: its members, and the partitions for which the share coordinator stores state. */
 final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
 
     static final String TYPE_NAME = "share";
@@ -28,17 +28,18 @@ final class ShareGroup extends ModernGroup<Uuid, ShareMetadata> {
     private @Nullable RunningChange running;
 
     /**
-     * Facts about the subscribed topics, which hold while the first three components stay the same.
+     * Cached information about the subscribed topics. Valid as long as {@code topics}, {@code states} and
+     * {@code version} are unchanged.
      *
-     * @param hash their {@link TopicTracker#hash}
-     * @param assignable their partitions that have a state
-     * @param missing their other partitions
+     * @param hash the {@link TopicTracker#hash} of the topics
+     * @param assignable the subscribed partitions whose share state is initialized
+     * @param missing the subscribed partitions that still need to be initialized
      */
     record TopicSummary(Multiset<String> topics, StatePartitions states, long version, long hash,
             Assignment<Uuid> assignable, Assignment<Uuid> missing) {
     }
 
-    /** The {@link StateChange} that is on its way, and the time after which its result is no longer expected. */
+    /** The in-flight {@link StateChange}, and the deadline after which the group stops waiting for its result. */
     record RunningChange(long id, long deadlineNanos) {
     }
 

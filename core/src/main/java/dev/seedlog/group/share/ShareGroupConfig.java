@@ -5,7 +5,9 @@ import dev.seedlog.group.DynamicGroupConfig;
 import dev.seedlog.group.modern.ModernGroupConfig;
 
 /**
- * The settings of share groups. A group can override these defaults under their names without "group.":
+ * Share group settings. A group can override each of the following broker defaults, within the given bounds, by setting
+ * a group config of the same name without the "group." prefix:
+ *
  * <ul>
  * <li>{@code group.share.session.timeout.ms}, from {@code group.share.min.session.timeout.ms} to
  *     {@code group.share.max.session.timeout.ms};

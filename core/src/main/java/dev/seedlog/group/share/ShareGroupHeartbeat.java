@@ -17,7 +17,7 @@ import dev.seedlog.wire.message.ShareGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ShareGroupHeartbeatResponse;
 import java.util.List;
 
-/** Decides on ShareGroupHeartbeat requests. A null field is unchanged. */
+/** Handles ShareGroupHeartbeat requests. A null request field means that the value has not changed. */
 final class ShareGroupHeartbeat {
 
     /** A member that waits for partitions asks again soon. With {@code latest}, it misses the records until then. */

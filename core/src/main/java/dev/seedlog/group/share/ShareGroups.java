@@ -31,8 +31,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The share groups of a coordinator. A command that returns a {@link StateChange} has recorded an intent. Its caller
- * sends the change to the share coordinators, and passes the result to {@link #end}.
+ * Manages a group coordinator's share groups. A command that returns a {@link StateChange} has only recorded the intent
+ * to make that change. The caller must send the change to the share coordinators and report the result to {@link #end}.
  */
 public final class ShareGroups implements Groups {
 
@@ -50,7 +50,7 @@ public final class ShareGroups implements Groups {
     private final ShareGroupHeartbeat heartbeat;
     private final ShareReplay replay;
 
-    /** The response to a heartbeat, and the initialization that it has begun, if any. */
+    /** A heartbeat response, and the share state initialization that the heartbeat triggered, if any. */
     public record HeartbeatResult(ShareGroupHeartbeatResponse response, @Nullable StateChange change) {
     }
 
@@ -96,7 +96,7 @@ public final class ShareGroups implements Groups {
     }
 
     /**
-     * Begins AlterShareGroupOffsets, which may create the group. The new group epoch fences leaders with the old state.
+     * Starts AlterShareGroupOffsets, which may create the group. The new group epoch fences leaders with the old state.
      *
      * @param startOffsets has only partitions that exist; if it has none, a missing group is not created, and the
      *     command is rejected with UNKNOWN_TOPIC_OR_PARTITION
@@ -114,7 +114,7 @@ public final class ShareGroups implements Groups {
         };
     }
 
-    /** Begins DeleteShareGroupOffsets. The result lacks the topics for which the group has no state. */
+    /** Starts DeleteShareGroupOffsets. The result omits topics for which the group has no state. */
     public Command<GroupRecord, StateChange> deleteOffsets(String groupId, Set<Uuid> topicIds) {
         return at -> {
             ShareDraft draft = ShareDraft.of(context, config, groupId, new DecisionBuilder<>(at));
@@ -125,7 +125,9 @@ public final class ShareGroups implements Groups {
         };
     }
 
-    /** Begins to delete all states of a group, which precedes DeleteGroups. The result is empty if it needs none. */
+    /**
+     * Starts deleting all of a group's share state ahead of DeleteGroups. The result is empty if no deletion is needed.
+     */
     public Command<GroupRecord, Optional<StateChange>> deleteAllOffsets(String groupId) {
         return at -> {
             if (!(context.groups().find(groupId) instanceof ShareGroup group) || !group.isEmpty()

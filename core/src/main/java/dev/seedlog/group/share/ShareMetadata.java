@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that a member of a share group has sent about itself.
+ * The metadata that a share group member has reported about itself.
  *
- * @param topics its subscription, sorted and distinct
+ * @param topics the subscribed topics, sorted and distinct
  */
 record ShareMetadata(@Nullable String rack, ClientIdentity client, List<String> topics) implements MemberMetadata {
 

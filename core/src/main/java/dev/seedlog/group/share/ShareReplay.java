@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
-/** Applies the records of share groups. */
+/** Rebuilds share group state from {@code __consumer_offsets} records. */
 final class ShareReplay extends ModernReplay<Uuid, ShareMetadata, ShareGroup> {
 
     ShareReplay(GroupStore groups) {

@@ -13,9 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The assignor {@code simple}. Topics with the same subscribers form a pool. Each partition of a pool gets the same
- * number of members, just enough that no member is idle. So 3 members on 2 partitions give 2 members for each.
- * Members keep their partitions as far as the balance allows.
+ * The {@code simple} assignor for share groups. Topics with the same subscribers are assigned together as a pool. Every
+ * partition in a pool gets the same number of members: the smallest number that leaves no member idle. For example,
+ * with 3 members and 2 partitions, each partition gets 2 members. Members keep their current partitions as far as
+ * balance allows.
  */
 final class SimpleAssignor {
 
@@ -27,7 +28,7 @@ final class SimpleAssignor {
     /** The subscribers that have each partition of the pool. */
     private final List<List<Subscriber>> holders = new ArrayList<>();
 
-    /** A member in one pool. */
+    /** A member and the number of partitions that it has been assigned from the current pool. */
     private static final class Subscriber {
         private final int member;
         private int count;

@@ -4,16 +4,17 @@ import dev.seedlog.metadata.TopicPartitionId;
 import java.util.SortedMap;
 
 /**
- * A request that a group needs at the share coordinator: to initialize the states of partitions, or to delete them.
+ * A request from the group coordinator to the share coordinator to initialize or delete share partition state.
  *
  * @param id identifies the change when it {@linkplain ShareGroups#end ends}
  * @param stateEpoch the group epoch
- * @param startOffsets the partitions; for an initialization with their start offsets, where -1 leaves it to the leader
+ * @param startOffsets the affected partitions and, for an initialization, their start offsets; -1 lets the partition
+ *     leader choose the start offset
  */
 public record StateChange(String groupId, long id, Kind kind, int stateEpoch,
         SortedMap<TopicPartitionId, Long> startOffsets) {
 
-    /** The request. */
+    /** The operation to perform on the share partition state. */
     public enum Kind {
         INITIALIZE, DELETE
     }

@@ -12,13 +12,13 @@ import java.util.function.Predicate;
 import org.pcollections.TreePMap;
 
 /**
- * The partitions of a group that have a state at the share coordinator, or may have one. The two coordinators cannot
- * change together. So this one records its intent first, then sends its request, and then records the result. After a
- * failover in between, the next heartbeat or deletion repeats the request.
+ * Tracks which of a share group's partitions have, or may have, state in the share coordinator. The two coordinators
+ * cannot be updated atomically, so the group coordinator first records its intent, then sends the request, and finally
+ * records the result. If a failover interrupts this sequence, the next heartbeat or deletion repeats the request.
  *
- * @param initializing their state may exist
- * @param initialized their state exists, so members can get them
- * @param deleting topics whose states may still exist, for any partition
+ * @param initializing partitions whose state may or may not exist yet
+ * @param initialized partitions whose state exists, and which can therefore be assigned to members
+ * @param deleting topics that may still have state for some partitions
  * @param names the name of each topic in the three sets
  */
 record StatePartitions(Assignment<Uuid> initializing, Assignment<Uuid> initialized, List<Uuid> deleting,

@@ -1,11 +1,11 @@
 /**
- * The members of share groups (KIP-932). Several members may read one partition, so nothing is ever revoked: a member
- * gets its target with its next heartbeat.
+ * Share group membership and assignment (KIP-932). Several members may read the same partition, so there is no
+ * revocation step: a member receives its target assignment with its next heartbeat.
  *
- * <p>These groups have no committed offsets. The share coordinator has a state for each of their partitions, which
- * this coordinator must initialize before it assigns the partition, and delete with the group ({@link
- * dev.seedlog.group.share.StatePartitions}). Begin at {@link dev.seedlog.group.share.ShareGroups}. The delivery of
- * records is in the package {@code share}.
+ * <p>Share groups have no committed offsets. Instead, the share coordinator stores state for each of a group's
+ * partitions. The group coordinator must initialize that state before assigning the partition, and delete it when the
+ * group is deleted (see {@link dev.seedlog.group.share.StatePartitions}). Start reading at
+ * {@link dev.seedlog.group.share.ShareGroups}. Record delivery is in the top-level {@code share} package.
  */
 @NullMarked
 package dev.seedlog.group.share;

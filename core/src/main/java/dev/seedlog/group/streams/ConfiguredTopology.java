@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topology applied to the topics that exist.
+ * A topology resolved against the current topic metadata, which determines its tasks and missing internal topics.
  *
- * @param metadataHash the hash of those topics
+ * @param metadataHash the hash of that topic metadata
  * @param status the reason why no tasks can be assigned; null if the topology is ready
- * @param tasks the tasks of each subtopology, in their order; empty unless the topology is ready
+ * @param tasks the tasks of each subtopology, in subtopology order; empty unless the topology is ready
  * @param missing the internal topics to create
  */
 record ConfiguredTopology(StreamsTopology topology, long metadataHash,

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Tells members which instance of the application has the state of each partition, for interactive queries. */
+/** Builds the mapping from application endpoints to partitions that members use to route interactive queries. */
 final class InteractiveQueryEndpoints {
 
     private InteractiveQueryEndpoints() {

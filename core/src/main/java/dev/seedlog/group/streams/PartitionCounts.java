@@ -22,11 +22,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the partition counts of a topology's internal topics from its sources, all of which exist (KIP-1071).
+ * Derives the partition counts of a topology's internal topics from its source topics, which must all exist (KIP-1071).
+ *
  * <ol>
- * <li>A repartition topic has its fixed count, or else the highest count among the sources of its writer.
- * <li>Topics that are joined have equal counts. An external topic or a fixed count decides, or else the highest count.
- * <li>A changelog has one partition for each task of its subtopology, which is the highest count among its sources.
+ * <li>A repartition topic uses its explicitly configured count, or else the highest count among the source topics of
+ *     the subtopology that writes to it.
+ * <li>Co-partitioned topics must have equal counts. An external topic or an explicitly configured count determines the
+ *     value; otherwise the highest count is used.
+ * <li>A changelog topic has one partition per task. A subtopology's task count is the highest partition count among its
+ *     source topics.
  * </ol>
  */
 final class PartitionCounts {

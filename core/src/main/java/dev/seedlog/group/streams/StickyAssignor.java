@@ -13,19 +13,22 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Assigns the tasks of a streams group. The numbers of active tasks of any two members differ by at most one. Within
- * that, a task stays with its member, or else goes to a process that has its state. The standby tasks of a stateful
- * task are in other processes than the active one and each other, as far as there are processes.
+ * Assigns the tasks of a streams group, keeping the members' active task counts within one of each other. Subject to
+ * that constraint, a task stays with its current member, or else goes to a process that already has the task's state.
+ * The active and standby copies of a stateful task are all placed in different processes, so a task gets fewer standbys
+ * if there are too few processes.
  */
 final class StickyAssignor {
 
     static final String NAME = "sticky";
 
-    /** The tasks of a subtopology. Only stateful ones have standby tasks. */
+    /** A subtopology and its task count. Only stateful subtopologies get standby tasks. */
     record Subtopology(String id, int tasks, boolean isStateful) {
     }
 
-    /** A member with its last target and the state that it has reported. Both may have tasks that no longer exist. */
+    /**
+     * A member's previous target assignment and reported task offsets. Both may refer to tasks that no longer exist.
+     */
     record Member(String processId, Assignment<TaskKey> target, List<TaskOffset> offsets) {
     }
 
@@ -36,7 +39,7 @@ final class StickyAssignor {
     private final int quota;
     private int extras;
 
-    /** A task during the assignment. Its first holder has it as an active task. */
+    /** The assignor's working state for a task. The first process in {@code holders} runs the active task. */
     private static final class Task {
         private final Subtopology subtopology;
         private final int partition;
@@ -51,7 +54,7 @@ final class StickyAssignor {
         }
     }
 
-    /** A member during the assignment. {@code rank} is its position among the members of its process. */
+    /** The assignor's working state for a member. {@code rank} is the member's position within its process. */
     private static final class Slot {
         private final Process process;
         private final int rank;
@@ -64,7 +67,7 @@ final class StickyAssignor {
         }
     }
 
-    /** An instance of the application during the assignment. */
+    /** The assignor's working state for one application instance. */
     private static final class Process {
         private final int index;
         private final List<Slot> members = new ArrayList<>();
@@ -142,7 +145,7 @@ final class StickyAssignor {
     }
 
     private void assignActive() {
-        // A member that must give up tasks keeps some of each subtopology, because low partitions come first.
+        // A member that must release tasks keeps some of each subtopology, because low partitions come first.
         List<Task> byPartition = tasks.stream().sorted(Comparator.comparingInt(task -> task.partition)).toList();
         byPartition.stream().filter(task -> task.wasActive).forEach(task -> tryActive(task, task.previous.get(0)));
         for (Task task : byPartition) {

@@ -16,7 +16,7 @@ import dev.seedlog.machine.RejectedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One decision on a streams group. It adds the topology and the assignor to the steps that all modern groups share. */
+/** A pending update to a streams group. Extends {@link GroupDraft} with topology handling and task assignment. */
 final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
 
     private final GroupContext context;
@@ -32,7 +32,7 @@ final class StreamsDraft extends GroupDraft<TaskKey, StreamsMetadata> {
     }
 
     /**
-     * Begins a decision on a stored group.
+     * Starts an update to a stored group.
      *
      * @throws RejectedException with GROUP_ID_NOT_FOUND if it does not exist or has another type
      */

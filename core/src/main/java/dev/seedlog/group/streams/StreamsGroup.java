@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** A group of Kafka Streams: its topology, and the tasks of its members. */
+/** The state of a Kafka Streams group: its topology and its members' tasks. */
 final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
 
     static final String TYPE_NAME = "streams";
@@ -50,13 +50,13 @@ final class StreamsGroup extends ModernGroup<TaskKey, StreamsMetadata> {
     private long taskOffsetsBytes;
 
     /**
-     * The topology epochs whose descriptions a plugin of Kafka has stored and rejected (KIP-1331). They are only kept,
-     * so that Kafka can delete the description after a move back.
+     * The topology epochs for which a Kafka plugin stored or rejected a topology description (KIP-1331). Seedlog
+     * preserves these values only so that Kafka can delete the description if the cluster is migrated back to Kafka.
      */
     record DescriptionEpochs(int stored, int failed) {
     }
 
-    /** The tasks of one subtopology in one process, in any role. */
+    /** Identifies a subtopology's tasks within one process, whether they are active, standby or warm-up tasks. */
     private record ProcessKey(String processId, String subtopology) implements Comparable<ProcessKey> {
         @Override
         public int compareTo(ProcessKey other) {

@@ -6,7 +6,9 @@ import dev.seedlog.group.modern.ModernGroupConfig;
 import java.util.List;
 
 /**
- * The settings of streams groups. A group can override these defaults under their names without "group.":
+ * Streams group settings. A group can override each of the following broker defaults, within the given bounds, by
+ * setting a group config of the same name without the "group." prefix:
+ *
  * <ul>
  * <li>{@code group.streams.session.timeout.ms}, from {@code group.streams.min.session.timeout.ms} to
  *     {@code group.streams.max.session.timeout.ms};

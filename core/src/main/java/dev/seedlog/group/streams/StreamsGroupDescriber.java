@@ -8,7 +8,7 @@ import dev.seedlog.wire.coordinator.StreamsGroupTopologyValue;
 import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import java.util.List;
 
-/** Describes streams groups for StreamsGroupDescribe. An internal topic that exists has its real partition count. */
+/** Builds StreamsGroupDescribe responses. Existing internal topics are reported with their actual partition counts. */
 final class StreamsGroupDescriber {
 
     private StreamsGroupDescriber() {

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides on StreamsGroupHeartbeat requests. One request updates its member, applies the topology to the topics,
- * computes the group's target if that is due, and moves the member one step towards its target.
+ * Handles StreamsGroupHeartbeat requests. A heartbeat updates the member's metadata, resolves the topology against the
+ * current topics, recomputes the group's target assignment if that is due, and advances the member one reconciliation
+ * step towards its target.
  */
 final class StreamsGroupHeartbeat {
 

@@ -13,7 +13,7 @@ import dev.seedlog.wire.message.StreamsGroupDescribeResponse;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.List;
 
-/** The groups of a coordinator that use the protocol of Kafka Streams (KIP-1071). */
+/** Manages a coordinator's Kafka Streams groups (KIP-1071). */
 public final class StreamsGroups extends ModernGroups {
 
     public static final String TYPE_NAME = StreamsGroup.TYPE_NAME;

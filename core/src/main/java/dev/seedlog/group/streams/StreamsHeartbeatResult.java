@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The result of a StreamsGroupHeartbeat.
  *
- * @param missingTopics the internal topics that the broker should create in the client's name before it responds
+ * @param missingTopics the internal topics that the broker should create on the client's behalf before it responds
  */
 public record StreamsHeartbeatResult(StreamsGroupHeartbeatResponse response,
         List<CreateTopicsRequest.CreatableTopic> missingTopics) {

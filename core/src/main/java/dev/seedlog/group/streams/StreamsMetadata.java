@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that a member of a streams group has sent about itself. Its lists are as in its record.
+ * The metadata that a streams group member has reported about itself. Lists are kept in their log record format.
  *
  * @param processId the same for all threads of one instance of the application, which share a state directory
  * @param endpoint the address for interactive queries, if any

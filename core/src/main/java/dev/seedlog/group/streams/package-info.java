@@ -1,9 +1,10 @@
 /**
- * Groups of Kafka Streams (KIP-1071), in which the coordinator knows the topology and assigns its tasks. Epochs and
+ * Kafka Streams groups (KIP-1071), in which the coordinator knows the topology and assigns its tasks. Epochs and
  * reconciliation are in {@code modern}.
  *
- * <p>{@link dev.seedlog.group.streams.StreamsGroups} is the way in, and {@code StreamsGroupHeartbeat} the place to
- * begin reading. As in Kafka 4.4, no warm-up tasks are assigned, and there are no source topics by regular expression.
+ * <p>The entry point is {@link dev.seedlog.group.streams.StreamsGroups}. Start reading at
+ * {@code StreamsGroupHeartbeat}. As in Kafka 4.4, warm-up tasks are not assigned, and source topics cannot be specified
+ * by regular expression.
  */
 @NullMarked
 package dev.seedlog.group.streams;

@@ -10,11 +10,13 @@ import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Improves a complete assignment by chains of moves, in which each member passes one partition to the next.
+ * Improves a complete assignment by finding chains of transfers, in which each member hands one partition to the next
+ * member.
  *
- * <p>An assignment is a flow with a cost: the loads count most, then moved partitions, then partitions outside their
- * owner's rack. Bellman-Ford finds a chain or a cycle of members that lowers the cost. If none exists, the assignment
- * is optimal (cycle canceling; Ahuja, Magnanti and Orlin, Network Flows, sections 9.6 and 14.4).
+ * <p>The assignment is modeled as a minimum-cost flow. Uneven load has the highest cost, followed by partitions that
+ * change owner, and then partitions with no replica in their owner's rack. Bellman-Ford searches for a chain or cycle
+ * of members that lowers the total cost. If there is none, the assignment is optimal (cycle canceling; Ahuja, Magnanti
+ * and Orlin, Network Flows, sections 9.6 and 14.4).
  */
 final class ChainOptimizer {
     /** The largest budget. It also bounds the length of a chain, so no sum of lower costs reaches a higher one. */
@@ -31,14 +33,14 @@ final class ChainOptimizer {
     private final List<List<Pool>> poolsByCohort = new ArrayList<>();
     /** For each member, the lowest known cost of a chain after which it has a partition to pass on. */
     private final long[] costs;
-    /** For each member, the partition that it gets in that chain, or none if the chain begins with it. */
+    /** For each member, the partition that it gets in that chain, or none if the chain starts at that member. */
     private final int[] received;
     /** The lowest cost at which a partition of each topic was offered. */
     private final long[] topicCosts;
     /** The members whose cost fell since they last offered their partitions. */
     private final BitSet pending = new BitSet();
 
-    /** The members of one cohort and rack. A new partition costs the same for each. */
+    /** Members with the same subscription and rack. Receiving a new partition costs the same for all of them. */
     private static final class Pool {
         final IntArrayList members = new IntArrayList();
         long cost;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.agrona.collections.IntArrayList;
 
 /**
- * The members that subscribe to the same topics. Neither array is empty, and both ascend.
+ * A set of members that subscribe to the same topics. Both arrays are non-empty and sorted in ascending order.
  *
  * @param topics indexes into {@link GroupSpec#topics()}
  * @param members indexes into {@link GroupSpec#members()}

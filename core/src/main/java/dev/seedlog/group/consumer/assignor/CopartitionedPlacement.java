@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.collections.IntArrayList;
 
-/** Exchanges the partition numbers of a range assignment between members: for stickiness first, then for racks. */
+/**
+ * Makes a range assignment rack-aware while keeping topics co-partitioned. Redistributes partition numbers among the
+ * members, preferring the previous owner first and a member in a replica's rack second.
+ */
 final class CopartitionedPlacement {
     private final GroupIndex group;
     private final Ownership ownership;
@@ -61,7 +64,7 @@ final class CopartitionedPlacement {
         }
     }
 
-    /** Returns whether a previous owner of the number has room for it, and has got it. */
+    /** Gives the partition number to a previous owner that is below its quota. Returns false if there is none. */
     private boolean keep(List<Integer> topics, int number) {
         for (int first : topics) {
             int member = ownership.previousOwner(first + number);

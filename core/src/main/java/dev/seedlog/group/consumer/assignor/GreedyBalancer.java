@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
 import org.agrona.collections.IntArrayList;
 
 /**
- * Balances a group one partition at a time. With equal subscriptions, the result has the best balance and the fewest
- * moves. With different ones, {@link ChainOptimizer} can improve it.
+ * Balances an assignment by transferring one partition at a time. If all members have the same subscription, the result
+ * is optimally balanced with the fewest ownership changes. Otherwise, {@link ChainOptimizer} may be able to improve it.
  */
 final class GreedyBalancer {
     /** How many movable partitions a donor considers before it accepts a receiver that is not ideal. */
@@ -65,7 +65,10 @@ final class GreedyBalancer {
         return members.toIntArray();
     }
 
-    /** Takes partitions from the most loaded members. It moves or rejects each partition at most once. */
+    /**
+     * One balancing pass, which takes partitions from the most loaded members. Each partition is transferred or ruled
+     * out at most once per pass.
+     */
     private final class Pass {
         private final LeastLoaded receivers;
         private final WorkBudget budget;
@@ -124,7 +127,9 @@ final class GreedyBalancer {
                     && (racks.of(receiver) == null || racks.isLocal(partition, receiver));
         }
 
-        /** A partition that has moved already is first, because its second move costs no stickiness. */
+        /**
+         * Prefers a partition that has already changed owner, because transferring it again does not reduce stickiness.
+         */
         private int nextCandidate(int donor) {
             if (ownership.hasMoved(candidates[ends[donor] - 1])) {
                 return ends[donor] - 1;

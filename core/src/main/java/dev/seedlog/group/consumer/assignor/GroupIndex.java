@@ -6,8 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A group in which everything is a number, so that assignors can work on arrays. Members, topics and cohorts are
- * indexes into their lists. Partitions are numbered through all topics.
+ * Maps a group to dense integer indexes, so that assignors can work on arrays. Members, topics and cohorts (sets of
+ * members with the same subscription) are identified by their list positions. Partitions are numbered consecutively
+ * across all topics.
  */
 final class GroupIndex {
     /** Stands for no member, partition or cohort. */

@@ -10,25 +10,25 @@ import org.jspecify.annotations.Nullable;
  * The input of an {@link Assignor}.
  *
  * @param topics the existing topics with a subscriber, sorted by id
- * @param subscriptions the subscriptions of the members. Each has ascending indexes into {@code topics}, and may be
- *     empty or equal to another.
+ * @param subscriptions the members' subscriptions, each an ascending array of indexes into {@code topics}. The list may
+ *     contain empty arrays and duplicates.
  * @param members sorted by id
  */
 public record GroupSpec(List<Topic> topics, List<int[]> subscriptions, List<Member> members) {
     /**
      * A subscribed topic.
      *
-     * @param racks returns the racks of a partition's replicas, which takes some lookups
+     * @param racks returns the racks of a partition's replicas; each call performs several metadata lookups
      */
     public record Topic(Uuid id, int partitionCount, IntFunction<List<String>> racks) {
     }
 
     /**
-     * A member.
+     * A group member, as seen by the assignor.
      *
      * @param subscription an index into {@link GroupSpec#subscriptions()}
-     * @param target its last target. It may have partitions that no longer exist or that the member no longer
-     *     subscribes to. After a failover, it may overlap the target of another member.
+     * @param target the member's previous target assignment. It may contain partitions that no longer exist or that the
+     *     member no longer subscribes to. After a failover, it may overlap the target of another member.
      */
     public record Member(String id, @Nullable String instanceId, @Nullable String rack, int subscription,
             Assignment<Uuid> target) {

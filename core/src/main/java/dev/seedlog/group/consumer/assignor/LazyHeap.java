@@ -3,8 +3,9 @@ package dev.seedlog.group.consumer.assignor;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A min-heap of numbers whose keys change without notice. A key is read again when its element is on top. So the
- * order is exact while keys only rise, and an element whose key fell may come late.
+ * A min-heap of integers whose keys can change without the heap being notified. An element's key is re-read when the
+ * element reaches the top. The order is therefore exact as long as keys only increase; an element whose key decreased
+ * may be returned late.
  */
 final class LazyHeap {
     private final IntUnaryOperator keys;

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the members with the fewest partitions. It may overlook a member whose load fell after its creation. */
+/**
+ * Finds the members with the fewest partitions. May miss a member whose partition count decreased after this object was
+ * created.
+ */
 final class LeastLoaded {
     private final GroupIndex group;
     private final Ownership ownership;

@@ -7,7 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** The owner of each partition while an assignor works. At first, each member owns the valid part of its target. */
+/**
+ * Tracks the owner of each partition while an assignor runs. Initially, each member owns those partitions of its
+ * previous target assignment that are still valid.
+ */
 final class Ownership {
     private final GroupIndex group;
     private final int[] previousOwners;
@@ -19,9 +22,9 @@ final class Ownership {
     private final int[] lastSizes;
 
     /**
-     * Partitions, sorted by owner and number.
+     * Partitions sorted by owner and then by partition index.
      *
-     * @param starts the index of each member's first partition, and then the number of all
+     * @param starts the position of each member's first partition, followed by the total number of partitions
      */
     record ByOwner(int[] partitions, int[] starts) {
     }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** The racks of members and replicas. It looks up those of a partition at most once, and only when they are needed. */
+/** Provides member and replica racks to an assignor. A partition's replica racks are looked up lazily and cached. */
 final class Racks {
     private final GroupIndex group;
     private final boolean isUsed;

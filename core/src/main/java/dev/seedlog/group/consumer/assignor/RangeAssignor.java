@@ -8,12 +8,13 @@ import java.util.stream.IntStream;
 import org.agrona.collections.IntArrayList;
 
 /**
- * Divides each topic into one range for each subscriber. Topics with equal partition counts and subscribers are
- * co-partitioned: equal partition numbers have one owner. Static members are first, ordered by instance id, so a
- * replaced member gets the same partitions.
+ * Splits each topic into one contiguous range of partitions per subscriber. Topics with the same partition count and
+ * subscribers are co-partitioned: the same member gets a given partition number in all of them. Static members come
+ * first, ordered by instance id, so a restarted static member gets the same partitions.
  *
- * <p>If a member has a rack, each member gets as many partitions of each topic as without racks, but not as a range.
- * It keeps what it has, and the other partition numbers prefer a member in the rack of their replicas.
+ * <p>If any member has a rack, each member still gets the same number of partitions per topic, but the partitions need
+ * not be contiguous. Members keep their current partitions where possible, and the remaining partitions preferably go
+ * to a member in the same rack as a replica.
  */
 public final class RangeAssignor implements Assignor {
     @Override

@@ -8,8 +8,9 @@ import org.agrona.collections.Hashing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the index of a topic by its id. An assignor does so for each partition of each target, where a map of boxed
- * numbers would take most of its time. Clients do not choose topic ids, so linear probing is safe.
+ * A hash table from topic id to topic index. An assignor performs this lookup for every partition in every target
+ * assignment, so a map of boxed integers would dominate its running time. Linear probing is safe from deliberate
+ * collisions because clients do not choose topic ids.
  */
 final class TopicTable {
     private final @Nullable Uuid[] ids;

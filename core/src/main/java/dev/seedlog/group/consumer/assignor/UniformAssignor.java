@@ -8,11 +8,13 @@ import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Balances the numbers of partitions, then moves as few as possible, then prefers a member in the rack of a replica.
+ * Spreads partitions evenly across members. In order of priority, it balances the partition counts, minimizes ownership
+ * changes, and places partitions with a member in the same rack as a replica.
  *
- * <p>Greedy steps assign the whole group, and {@link ChainOptimizer} then searches for the optimum. The work of both is
- * limited, so a large group with different subscriptions or with racks may stay short of it. Without racks, the result
- * for equal subscriptions is always optimal, and racks never make it less balanced or less sticky.
+ * <p>A greedy pass produces a complete assignment, and {@link ChainOptimizer} then searches for the optimum. Both
+ * phases do a bounded amount of work, so the result may be suboptimal for a large group that has racks or differing
+ * subscriptions. If all subscriptions are equal, the result without racks is always optimal, and rack awareness never
+ * makes that result less balanced or less sticky.
  */
 public final class UniformAssignor implements Assignor {
     private static final long BASE_REBALANCE_STEPS = 2_000_000;

@@ -1,6 +1,6 @@
 package dev.seedlog.group.consumer.assignor;
 
-/** Limits a search by its steps, so that the result does not depend on the machine. */
+/** Limits a search by step count instead of elapsed time, so that the result does not depend on the host's speed. */
 final class WorkBudget {
     private long remaining;
 

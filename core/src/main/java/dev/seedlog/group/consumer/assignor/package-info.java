@@ -1,4 +1,7 @@
-/** The assignors of consumer groups. Each is a pure function: {@link dev.seedlog.group.consumer.assignor.Assignor}. */
+/**
+ * Server-side partition assignors for consumer groups. Each {@link dev.seedlog.group.consumer.assignor.Assignor} is a
+ * pure function.
+ */
 @NullMarked
 package dev.seedlog.group.consumer.assignor;
 
