@@ -24,7 +24,7 @@ import dev.seedlog.wire.coordinator.StreamsGroupTopologyValue;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Applies the records of streams groups. */
+/** Rebuilds streams group state from {@code __consumer_offsets} records. */
 final class StreamsReplay extends ModernReplay<TaskKey, StreamsMetadata, StreamsGroup> {
 
     StreamsReplay(GroupStore groups) {
@@ -80,7 +80,7 @@ final class StreamsReplay extends ModernReplay<TaskKey, StreamsMetadata, Streams
         return text.matches("\\d{1,9}") ? Integer.parseInt(text) : StreamsGroup.NONE;
     }
 
-    /** A setting at the group epoch; empty if the record lacks it. */
+    /** A setting at the group epoch; empty if the record does not contain it. */
     private static String setting(StreamsGroupMetadataValue value, String key) {
         return Stream.ofNullable(value.lastAssignmentConfigs()).flatMap(List::stream)
                 .filter(config -> config.key().equals(key))

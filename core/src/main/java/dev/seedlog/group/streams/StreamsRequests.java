@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Validates StreamsGroupHeartbeat requests, and translates their parts. */
+/** Validates StreamsGroupHeartbeat requests and converts their fields to the coordinator's internal types. */
 final class StreamsRequests {
 
     /** The limit for the subtopologies, topics, settings and joins of a topology. Large applications have hundreds. */

@@ -2,7 +2,7 @@ package dev.seedlog.group.streams;
 
 import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
 
-/** The conditions that a heartbeat's response reports. The position in this enum is the code. */
+/** The status codes in a StreamsGroupHeartbeat response. Each constant's ordinal is its code on the wire. */
 enum StreamsStatus {
     STALE_TOPOLOGY,
     MISSING_SOURCE_TOPICS,

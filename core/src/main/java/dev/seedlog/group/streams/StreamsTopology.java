@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The topology of an application as it was sent, with the facts that do not depend on any topic's partitions. */
+/** An application's topology as sent by the client, plus derived data that does not depend on partition counts. */
 final class StreamsTopology {
 
     /** An estimate of the heap for each byte of the record, including the indexes and the configured topology. */

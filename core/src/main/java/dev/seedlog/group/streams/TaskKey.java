@@ -4,10 +4,10 @@ import dev.seedlog.group.modern.Assignment;
 import java.util.List;
 import java.util.Locale;
 
-/** The tasks of one subtopology in one role. It takes the place of the topic in an {@link Assignment}. */
+/** A subtopology id combined with a task role. Streams groups use it in place of the topic in an {@link Assignment}. */
 record TaskKey(Role role, String subtopology) implements Comparable<TaskKey> {
 
-    /** The ways in which a member has a task. */
+    /** The role in which a task is assigned to a member. */
     enum Role {
         /** The member processes the task's records. */
         ACTIVE,

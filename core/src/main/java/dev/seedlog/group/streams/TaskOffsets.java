@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's last report on the state that its process has. It is in no record, so a new coordinator waits for the next
- * report. Both lists are sorted by task.
+ * A member's latest report of how up to date its process's state stores are. Reports are not persisted, so a new
+ * coordinator has no offsets until the next report. Both lists are sorted by task.
  *
  * @param offsets for each task, the sum of the changelog offsets that its stores have reached
  * @param endOffsets for each task, the sum of the end offsets of its changelogs

@@ -39,7 +39,7 @@ import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeConfigsRequest;
 import java.util.function.UnaryOperator;
 
-/** The rows of the administrative APIs of brokers and controllers. */
+/** Registers the admin APIs that both brokers and controllers serve. */
 public final class AdminApis {
 
     private final ProcessRole role;

@@ -5,7 +5,7 @@ import dev.seedlog.server.service.ResponseFilter;
 import dev.seedlog.wire.message.DescribeClusterRequest;
 import dev.seedlog.wire.message.DescribeClusterResponse;
 
-/** The checks of responses about the cluster. */
+/** Authorization filter for DescribeCluster responses. */
 public final class ClusterFilters {
 
     /** The authorized operations in DescribeCluster. Every client may know the nodes. */

@@ -11,7 +11,10 @@ import dev.seedlog.wire.message.DescribeConfigsResponse;
 import dev.seedlog.wire.message.IncrementalAlterConfigsRequest;
 import dev.seedlog.wire.message.IncrementalAlterConfigsResponse;
 
-/** The checks of configurations: on the topic or group, otherwise on the cluster. */
+/**
+ * Authorization filters for the config APIs. Topic and group configs require permission on that topic or group; all
+ * other configs require permission on the cluster.
+ */
 public final class ConfigFilters {
 
     /** DESCRIBE_CONFIGS on each resource. */

@@ -11,8 +11,8 @@ import dev.seedlog.server.service.MachineReplies;
 import dev.seedlog.wire.WireMessage;
 
 /**
- * Handles an API that the active controller decides: on a controller listener by submitting it to the controller, on a
- * broker's listener by forwarding it.
+ * Handles an API that the active controller implements. A request on a controller listener is submitted directly to the
+ * controller, and a request on a broker listener is forwarded.
  *
  * @param <Q> the request's type
  * @param <A> the response's type

@@ -11,7 +11,7 @@ import dev.seedlog.server.pipeline.ApiTable;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.WireMessage;
 
-/** The rows of the APIs that change delegation tokens (KIP-48), on brokers and controllers. */
+/** Registers the APIs that create, renew and expire delegation tokens (KIP-48), on brokers and controllers. */
 final class DelegationTokenApis {
 
     private final ApiTable apis;

@@ -11,7 +11,7 @@ import dev.seedlog.wire.message.DescribeDelegationTokenRequest;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse;
 import dev.seedlog.wire.message.DescribeDelegationTokenResponse.DescribedDelegationToken;
 
-/** The checks of delegation tokens (KIP-48, KIP-373). */
+/** Authorization filters for the delegation token APIs (KIP-48, KIP-373). */
 public final class DelegationTokenFilters {
 
     /** CREATE_TOKENS on the owner, unless that is the client itself. */

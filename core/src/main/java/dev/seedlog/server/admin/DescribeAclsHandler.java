@@ -13,7 +13,7 @@ import dev.seedlog.wire.message.DescribeAclsResponse.DescribeAclsResource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Handles DescribeAcls, versions 1 to 3: returns the ACLs that a filter selects, by resource. */
+/** Handles DescribeAcls, versions 1 to 3: returns the ACLs that match a filter, grouped by resource. */
 final class DescribeAclsHandler {
 
     private final MetadataView metadata;

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * Handles DescribeClientQuotas, versions 0 and 1 (KIP-546). An entity is returned if it has all types of the filter
- * with the wanted names. With {@code strict}, it must not have others.
+ * Handles DescribeClientQuotas, versions 0 and 1 (KIP-546). A quota entity is returned if it matches the entity type
+ * and name of every filter component. With {@code strict}, the entity must not have any additional entity types.
  */
 final class DescribeClientQuotasHandler {
 

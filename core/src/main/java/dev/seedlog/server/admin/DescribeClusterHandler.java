@@ -25,7 +25,7 @@ import java.util.TreeMap;
 
 /**
  * Handles DescribeCluster, versions 0 to 2: returns the brokers, or on a controller listener the registered controllers
- * (KIP-919). Version 1 has the endpoint type; version 2 can include fenced brokers (KIP-1073).
+ * (KIP-919). Version 1 adds the endpoint type; version 2 can include fenced brokers (KIP-1073).
  */
 final class DescribeClusterHandler {
 

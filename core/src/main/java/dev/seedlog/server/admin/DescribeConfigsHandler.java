@@ -25,9 +25,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles DescribeConfigs, versions 1 to 4, for topics, brokers, groups, client metrics and loggers.
- * Version 1 has sources and synonyms (KIP-226), version 3 types and documentation (KIP-569). Without keys, all
- * configurations are returned.
+ * Handles DescribeConfigs, versions 1 to 4, for topics, brokers, groups, client metrics and loggers. If the request
+ * lists no keys, all configs are returned. Version 1 includes sources and synonyms (KIP-226), and version 3 adds types
+ * and documentation (KIP-569).
  */
 final class DescribeConfigsHandler {
 
@@ -53,7 +53,9 @@ final class DescribeConfigsHandler {
         budget.deferRequest(context, pending, pending.attempt());
     }
 
-    /** A request whose resources are described one after the other, in as many turns as that takes. */
+    /**
+     * Describes a request's resources one at a time, spreading the work over several event loop iterations if needed.
+     */
     private final class PendingDescription implements TurnBudget.Task {
         private final RequestContext context;
         private final DescribeConfigsRequest request;

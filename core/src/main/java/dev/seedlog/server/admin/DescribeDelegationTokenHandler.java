@@ -19,9 +19,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles DescribeDelegationToken, versions 1 to 3 (KIP-48): the tokens that some users own, requested or may renew. A
- * null list of users means all tokens, an empty one none: so {@code kafka-delegation-tokens --describe} needs {@code
- * --owner-principal}, as with Kafka. Version 3 adds the user that requested a token.
+ * Handles DescribeDelegationToken, versions 1 to 3 (KIP-48). Returns the tokens for which any of the given users is the
+ * owner, the requester or a renewer. A null user list selects all tokens and an empty list selects none, which is why
+ * {@code kafka-delegation-tokens --describe} needs {@code --owner-principal}, as it does with Kafka. Version 3 adds the
+ * requester to the response.
  */
 final class DescribeDelegationTokenHandler {
 

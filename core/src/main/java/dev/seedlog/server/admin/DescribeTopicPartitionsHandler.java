@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Handles DescribeTopicPartitions, version 0 (KIP-966): returns topics by name, with a limited number of partitions. A
- * cursor shows where the next request continues.
+ * Handles DescribeTopicPartitions, version 0 (KIP-966). Topics are returned in name order, with a limit on the number
+ * of partitions per response. The response's cursor tells the client where the next page starts.
  */
 final class DescribeTopicPartitionsHandler {
 

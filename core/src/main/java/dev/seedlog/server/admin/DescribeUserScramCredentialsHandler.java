@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles DescribeUserScramCredentials, version 0 (KIP-554): the mechanisms and iterations of users' credentials. No
- * users in the request mean all.
+ * Handles DescribeUserScramCredentials, version 0 (KIP-554). Returns the mechanism and iteration count of each
+ * credential. A request that lists no users describes all users.
  */
 final class DescribeUserScramCredentialsHandler {
 

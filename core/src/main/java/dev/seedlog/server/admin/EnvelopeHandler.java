@@ -23,11 +23,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles Envelope, version 0 (KIP-590): a client's request that a broker forwards to the controller. It is handled as
- * if the client had sent it here, so its permissions and quotas apply.
+ * Handles Envelope, version 0 (KIP-590), which wraps a client request that a broker forwards to the controller. The
+ * inner request is handled as if the client had sent it directly, so the client's ACLs and quotas apply.
  *
- * <p>Only the active controller knows all committed ACLs. Others reject the request before they check permissions, and
- * the broker retries it.
+ * <p>Only the active controller is sure to know all committed ACLs. Standby controllers therefore reject the envelope
+ * before authorizing the inner request, and the broker retries.
  */
 public final class EnvelopeHandler {
 

@@ -14,7 +14,10 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.FindCoordinatorRequest;
 import dev.seedlog.wire.message.FindCoordinatorResponse;
 
-/** The check of FindCoordinator: DESCRIBE on each group or transactional id. Before version 4 there is only one. */
+/**
+ * Authorizes FindCoordinator, which requires DESCRIBE on each group or transactional id, and CLUSTER_ACTION for a share
+ * coordinator key. Requests before version 4 contain a single key.
+ */
 public final class FindCoordinatorFilter implements AccessFilter<FindCoordinatorRequest> {
 
     private static final short FIRST_VERSION_WITH_MANY_KEYS = 4;

@@ -19,12 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles FindCoordinator, versions 0 to 6. Version 1 has key types, 4 several keys (KIP-699), 6 share groups
- * (KIP-932).
+ * Handles FindCoordinator, versions 0 to 6. Version 1 adds key types, version 4 adds batched lookups (KIP-699), and
+ * version 6 adds share coordinators (KIP-932).
  *
- * <p>The group with the empty name has a coordinator as well, because simple consumers may commit for it.
+ * <p>The empty group id also maps to a coordinator, because simple consumers may commit offsets with it.
  *
- * <p>The first request creates the internal topics, and gets its response when that is done.
+ * <p>If the required internal topics do not exist yet, the request creates them and waits briefly for them to appear.
  */
 final class FindCoordinatorHandler {
 

@@ -25,9 +25,10 @@ import dev.seedlog.wire.message.CreateTopicsResponse;
 import java.util.stream.Stream;
 
 /**
- * Guards the partitions and settings of {@linkplain InternalTopics internal topics}. An administrator may create one
- * ahead of time. No client may add partitions: that would move keys, and give new partitions shares of the
- * coordinators' budget while the older ones keep what they have.
+ * Restricts how clients may create and expand {@linkplain InternalTopics internal topics}. An administrator may create
+ * an internal topic ahead of time. By default, no client may add partitions. Doing so would remap keys to different
+ * coordinators, and would give the new partitions part of the coordinator memory budget while the old partitions still
+ * hold their state.
  */
 final class InternalTopicFilters {
 
@@ -107,7 +108,7 @@ final class InternalTopicFilters {
         return isWritable || !InternalTopics.contains(topic) || isOfController && access.isNode();
     }
 
-    /** Runs a filter with or without an authorizer, and gives its errors a message. */
+    /** Applies a filter even if no authorizer is configured, and attaches an explanatory message to its errors. */
     private record Unconditional<Q extends WireMessage>(ControllerCall<Q, ?> call, String message,
             AccessFilter<Q> filter) implements AccessFilter<Q> {
 

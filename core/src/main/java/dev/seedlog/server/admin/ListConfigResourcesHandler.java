@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles ListConfigResources, versions 0 and 1: returns all resources with configurations. Version 0 only lists client
- * metrics subscriptions, version 1 has resource types; an empty list means all (KIP-1142).
+ * Handles ListConfigResources, versions 0 and 1, which lists the resources that have configs. Version 0 lists only
+ * client metrics subscriptions. Version 1 can filter by resource type, where an empty list means all types (KIP-1142).
  */
 final class ListConfigResourcesHandler {
 

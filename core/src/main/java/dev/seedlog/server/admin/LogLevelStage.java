@@ -26,8 +26,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes log levels in IncrementalAlterConfigs requests. This node does so itself; the controller decides on all other
- * resources.
+ * Applies the log level changes in an IncrementalAlterConfigs request locally, and passes all other resources in the
+ * request on to the controller.
  */
 public final class LogLevelStage implements RequestStage {
 

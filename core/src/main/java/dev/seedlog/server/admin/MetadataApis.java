@@ -20,7 +20,7 @@ import dev.seedlog.wire.message.ListConfigResourcesResponse;
 import dev.seedlog.wire.message.MetadataRequest;
 import java.util.List;
 
-/** The rows of the metadata APIs, which the first shard handles. */
+/** Registers the broker-only APIs that read cluster metadata. The first shard handles them. */
 final class MetadataApis {
 
     private MetadataApis() {

@@ -21,9 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The check of Metadata: DESCRIBE on each topic; to create one, CREATE on it or the cluster. A client without DESCRIBE
- * cannot find out whether a topic exists: by name the response is the authorization error in both cases, by id
- * UNKNOWN_TOPIC_ID.
+ * Authorizes Metadata requests. Each topic requires DESCRIBE, and auto-creating a topic requires CREATE on the topic or
+ * the cluster. A client without DESCRIBE cannot tell whether a topic exists: a lookup by name always returns an
+ * authorization error, and a lookup by id always returns UNKNOWN_TOPIC_ID.
  */
 public final class MetadataFilter implements AccessFilter<MetadataRequest> {
 

@@ -26,11 +26,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles Metadata, versions 0 to 13. In version 0 an empty list requests all topics, since version 1 null does.
- * Version 4 can disable topic creation, 8 has authorized operations, 10 topic ids, 12 requests by id (KIP-516), 13 a
- * top-level error (KIP-1102).
+ * Handles Metadata, versions 0 to 13. A client requests all topics with an empty list in version 0, and with a null
+ * list in later versions. Later versions also add the option to disable auto-creation (v4), authorized operations (v8),
+ * topic ids (v10), lookup by topic id (v12, KIP-516) and a top-level error code (v13, KIP-1102).
  *
- * <p>If the request creates a topic, the response waits for it, so that the client need not retry.
+ * <p>If the request auto-creates a topic, the response waits briefly for the topic to appear, which saves the client a
+ * retry.
  */
 final class MetadataHandler {
 

@@ -36,7 +36,7 @@ import dev.seedlog.wire.message.VoteRequest;
 import dev.seedlog.wire.message.VoteResponse;
 import java.util.function.BiConsumer;
 
-/** The rows of the APIs between the nodes of a cluster, on controller listeners. */
+/** Registers the APIs that cluster nodes call on controller listeners: Raft, node lifecycle and request forwarding. */
 public final class QuorumApis {
 
     private final ApiTable apis;

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates topics on first use, with the defaults of broker or controller; internal topics with their own settings. */
+/**
+ * Auto-creates topics on first use. Regular topics get the broker's or controller's defaults, and internal topics have
+ * their own settings.
+ */
 final class TopicAutoCreation {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicAutoCreation.class);

@@ -17,7 +17,7 @@ import dev.seedlog.wire.message.DeleteTopicsResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The checks of CreateTopics, DeleteTopics and CreatePartitions. */
+/** Authorization filters for CreateTopics, DeleteTopics and CreatePartitions. */
 public final class TopicFilters {
 
     /** CREATE on the cluster or the topic. Nodes may create internal topics. */

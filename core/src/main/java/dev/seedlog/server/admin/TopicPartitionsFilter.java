@@ -23,8 +23,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The check of DescribeTopicPartitions: DESCRIBE on each topic. A request for all topics becomes one for those that the
- * client may see, so that neither the limit nor the cursor shows others.
+ * Authorizes DescribeTopicPartitions, which requires DESCRIBE on each topic. A request for all topics is rewritten to
+ * list only the topics that the client may describe, so that neither the partition limit nor the cursor reveals other
+ * topics.
  */
 public final class TopicPartitionsFilter implements AccessFilter<DescribeTopicPartitionsRequest> {
 

@@ -1,10 +1,11 @@
 /**
- * The APIs that read or change the metadata of the cluster. The first shard of a node serves them. Begin with
- * {@link dev.seedlog.server.admin.AdminService}. {@code MetadataApis} has the rows of brokers,
- * {@link dev.seedlog.server.admin.AdminApis} those of brokers and controllers, and
- * {@link dev.seedlog.server.admin.QuorumApis} those between nodes.
+ * The APIs that read or change cluster metadata, served by the first shard of a node. Start reading at
+ * {@link dev.seedlog.server.admin.AdminService}. {@code MetadataApis} registers the broker-only APIs,
+ * {@link dev.seedlog.server.admin.AdminApis} registers the APIs that both brokers and controllers serve, and
+ * {@link dev.seedlog.server.admin.QuorumApis} registers the APIs used between nodes.
  *
- * <p>The handlers here read the committed image. Changes are decided in {@code dev.seedlog.controller}.
+ * <p>The handlers in this package read the committed metadata image. Metadata changes are implemented in
+ * {@code dev.seedlog.controller}.
  */
 @NullMarked
 package dev.seedlog.server.admin;

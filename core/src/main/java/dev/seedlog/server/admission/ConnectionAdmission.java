@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 /** Decides whether the node accepts another connection. */
 public interface ConnectionAdmission {
 
-    /** The result. */
+    /** The outcome of admission control for a new connection. */
     enum Decision {
         /** Accepted. */
         TAKEN,

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the client connections of all shards against the limits. */
+/** Enforces the connection count limits across all shards of a node. */
 public final class ConnectionCounts implements ConnectionAdmission {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionCounts.class);
@@ -61,7 +61,7 @@ public final class ConnectionCounts implements ConnectionAdmission {
         return found;
     }
 
-    /** Decides at once. */
+    /** Admits or rejects a connection immediately. */
     Decision admit(String listener, String address) {
         // max.connections.per.ip applies unless max.connections.per.ip.overrides names the address.
         if (perAddress.getOrDefault(address, 0) >= exceptions.getOrDefault(address,
@@ -92,7 +92,7 @@ public final class ConnectionCounts implements ConnectionAdmission {
         return all + rejectedButOpen < maxDescriptors - (isBesideProtected ? maxDescriptors / RESERVED_PART : 0);
     }
 
-    /** Counts a rejected connection that stays open for a while. Returns false if it must be closed at once. */
+    /** Counts a rejected connection that stays open for a while. Returns false if it must be closed immediately. */
     boolean keepRejected() {
         boolean hasRoom = rejectedButOpen < maxDescriptors / RESERVED_PART;
         rejectedButOpen += hasRoom ? 1 : 0;

@@ -9,11 +9,11 @@ import java.util.Map;
  *
  * @param largestRequestBytes {@code socket.request.max.bytes}
  * @param maxConnections {@code max.connections}
- * @param listeners the limits of single listeners
+ * @param listeners the per-listener limits
  * @param maxConnectionsPerAddress {@code max.connections.per.ip}
  * @param connectionsPerAddress {@code max.connections.per.ip.overrides}, by host name or address
  * @param timeouts the time limits of a connection
- * @param maxRequestsInFlight {@code queued.max.requests}, here for each connection
+ * @param maxRequestsInFlight {@code queued.max.requests}, which Seedlog applies per connection
  */
 public record ConnectionLimits(int largestRequestBytes, int maxConnections, ListenerLimits listeners,
         int maxConnectionsPerAddress, Map<String, Integer> connectionsPerAddress,

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The limits for new client connections per second.
+ * Connection creation rate limits, in connections per second.
  *
  * @param ofNode {@code max.connection.creation.rate}
- * @param byListener the rates of listeners that have their own, by name
- * @param protectedListener the listener that may exceed the rate of the node
+ * @param byListener per-listener rate overrides, by listener name
+ * @param protectedListener the listener that is exempt from the node-wide rate
  * @param byHost {@code connection_creation_rate} of addresses and host names
  * @param defaultOfAddresses the rate of all other addresses
  */

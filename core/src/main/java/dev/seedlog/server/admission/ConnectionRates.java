@@ -18,13 +18,17 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Limits how fast the node accepts client connections (KIP-612). Above the rate of the node or a listener, a connection
- * is accepted later. Above the rate of its address, or if too many wait already, it is closed after a while, so that
- * the client does not retry at once.
+ * Limits the rate at which the node accepts client connections (KIP-612). A connection that exceeds the node-wide or
+ * per-listener rate is accepted after a delay. A connection is rejected if it exceeds the rate for its IP address, or
+ * if too many connections are already waiting. The rejection is also delayed, so that the client does not reconnect
+ * immediately.
  */
 public final class ConnectionRates implements ConnectionAdmission {
 
-    /** A client that waits longer gives up and retries. Its old connections would delay all others more and more. */
+    /**
+     * A client that waits longer times out and reconnects. Its abandoned connections would then pile up and delay all
+     * other clients.
+     */
     private static final long LONGEST_DELAY_NANOS = Nanos.ofSeconds(10);
 
     private final Clock clock;

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits that depend on the listener of a connection.
+ * Per-listener connection count limits.
  *
  * @param maxConnections {@code listener.name.NAME.max.connections} by the name of the listener
  * @param protectedListener the listener that may exceed {@code max.connections} of the node; see {@link

@@ -1,4 +1,4 @@
-/** Decides whether and when the node accepts a connection of a client: limits of their number and of their rate. */
+/** Admission control for client connections: enforces connection count limits and connection creation rate limits. */
 @NullMarked
 package dev.seedlog.server.admission;
 

@@ -22,7 +22,7 @@ import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The configuration schema for the controller, based on the node's own definitions. */
+/** Lets the controller validate configs and look up their defaults, using this node's config definitions. */
 public final class BrokerConfigSchema implements ConfigSchema {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerConfigSchema.class);

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log levels of this node as configurations (KIP-412). They are not in the metadata, and are lost when the process
- * ends.
+ * Exposes this node's log levels through the config APIs (KIP-412). Changes are not stored in the cluster metadata, so
+ * they are lost on restart.
  */
 public final class BrokerLoggers {
 

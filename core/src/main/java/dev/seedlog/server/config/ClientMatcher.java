@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients that a metrics subscription applies to: those whose attributes match all of its regular expressions
- * (KIP-714). Without expressions, it applies to all clients.
+ * Selects the clients that a metrics subscription applies to (KIP-714). A client is selected if its attributes match
+ * all of the subscription's regular expressions. A subscription without expressions applies to every client.
  */
 public final class ClientMatcher {
 

@@ -16,9 +16,9 @@ import org.pcollections.TreePMap;
 /**
  * The configuration of a client metrics subscription (KIP-714).
  *
- * @param metrics the prefixes of the names of the metrics; {@code *} for all metrics
- * @param intervalMs the time between two pushes of a client
- * @param clients the clients that it applies to
+ * @param metrics metric name prefixes; {@code *} for all metrics
+ * @param intervalMs how often a client pushes its metrics
+ * @param clients the clients that the subscription applies to
  */
 public record ClientMetricsConfig(List<String> metrics, int intervalMs, ClientMatcher clients) {
 

@@ -20,7 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** Describes configurations with all sources of their values, by precedence. */
+/**
+ * Builds the entries for DescribeConfigs: each config's effective value, and all of its sources in precedence order.
+ */
 public final class ConfigDescriber {
 
     private final NodeConfig node;
@@ -33,13 +35,13 @@ public final class ConfigDescriber {
     }
 
     /**
-     * A described configuration.
+     * The description of one config.
      *
-     * @param name the name, which can have the prefix of a listener
+     * @param name the config name, which may have a listener prefix
      * @param key the key
      * @param readOnly whether a change needs a restart
      * @param prevailing the effective value in the key's own unit
-     * @param values all values, by precedence; empty for a default without a broker key
+     * @param values the values from all sources, in precedence order; empty for a default that has no broker synonym
      */
     public record Described(String name, ConfigKey key, boolean readOnly, @Nullable String prevailing,
             List<Value> values) {
@@ -61,7 +63,7 @@ public final class ConfigDescriber {
     }
 
     /**
-     * A value of a configuration.
+     * A config's value from one source.
      *
      * @param name the key under which it was set
      * @param text the value

@@ -72,8 +72,8 @@ public final class DynamicBrokerKeys {
     }
 
     /**
-     * The override with this name, if it configures the logins of a listener. Its change must not be accepted without
-     * an effect, because a withdrawn password would stay valid.
+     * Parses a name if it is a per-listener authentication setting. A change to such a setting must never be accepted
+     * and then ignored, because a revoked password would remain valid.
      */
     public static Optional<ListenerKey> ofLogins(String name) {
         return ListenerKey.parse(name).filter(override -> override.key().isOfLogins() && override.key().implemented());
@@ -91,8 +91,8 @@ public final class DynamicBrokerKeys {
     }
 
     /**
-     * Whether a dynamic value replaces the static one. A listener can also change those of its SASL settings that are
-     * read-only for the whole broker, except addresses: only the person who starts the process may allow these.
+     * Whether a dynamic value overrides the static value. SASL settings that are read-only broker-wide can still be
+     * changed per listener. URLs are the exception: only the operator who starts the process may set them.
      */
     static boolean isDynamic(String name) {
         return keyOf(name).filter(key -> key.updateMode() != ConfigUpdateMode.READ_ONLY

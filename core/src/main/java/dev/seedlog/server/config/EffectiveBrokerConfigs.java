@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The effective configuration of this broker. The precedence is: dynamic value of this broker, dynamic default of all
- * brokers, the node's properties, the default.
+ * Resolves this broker's effective configuration. In order of precedence, a value comes from the per-broker dynamic
+ * config, the cluster-wide dynamic default, the node's static properties, or the built-in default.
  */
 public final class EffectiveBrokerConfigs {
 

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The effective configuration of topics on this node. The precedence is: the topic's own value, the dynamic value of
- * this broker, the dynamic default of all brokers, the node's properties, the default.
+ * Resolves the effective configuration of topics on this node. In order of precedence, a value comes from the topic
+ * config, the per-broker dynamic config, the cluster-wide dynamic default, the node's static properties, or the
+ * built-in default.
  */
 public final class EffectiveTopicConfigs {
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** Validates the configurations of groups, within the broker's limits. */
+/** Validates group configs, including the minimum and maximum values that the broker allows. */
 final class GroupKeys {
 
     private static final String OFFSET_RESET = "share.auto.offset.reset";

@@ -23,7 +23,7 @@ import dev.seedlog.replica.leader.TopicSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The configurations of topics in the latest metadata, converted for logs and partitions. */
+/** Converts the topic configs in the latest metadata image into the settings used by logs and partitions. */
 public final class ImageTopicConfigs implements TopicConfigs {
 
     private final NodeConfig node;

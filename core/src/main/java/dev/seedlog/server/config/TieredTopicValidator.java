@@ -21,10 +21,11 @@ import java.util.Objects;
 import org.pcollections.TreePMap;
 
 /**
- * Validates changes of tiered topics, and of the defaults that reach them (KIP-405, KIP-950). A rule is only checked if
- * the change concerns it, so a contradiction that is already in use does not prevent other changes.
+ * Validates config changes to tiered topics, and to the broker defaults that they inherit (KIP-405, KIP-950). A rule is
+ * checked only if the change affects it, so an existing inconsistency does not block unrelated changes.
  *
- * <p>{@code remote.log.delete.on.disable} acts only here, as the consent to turn tiering off.
+ * <p>{@code remote.log.delete.on.disable} is used only here, as the user's confirmation that tiered storage may be
+ * disabled for a topic.
  */
 final class TieredTopicValidator {
 

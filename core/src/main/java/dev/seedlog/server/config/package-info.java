@@ -1,5 +1,6 @@
 /**
- * The effective configurations of brokers and topics: dynamic values in the metadata on top of the node's properties.
+ * Resolves the effective broker and topic configurations by layering dynamic configs from the cluster metadata over the
+ * node's static properties.
  */
 @NullMarked
 package dev.seedlog.server.config;

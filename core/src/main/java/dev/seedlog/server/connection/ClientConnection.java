@@ -24,10 +24,11 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of a client. It reads requests and sends responses in the same order.
+ * The server side of a client connection. It reads requests and sends the responses in request order.
  *
- * <p>It stops reading while too many requests wait for a response, or while the client does not read its responses.
- * All its memory is charged to an account of the shard's memory budget, which may close it.
+ * <p>The connection applies backpressure by pausing reads while too many requests are in flight, or while the client is
+ * not reading its responses. All of the connection's memory counts against the shard's memory budget, which may close
+ * the connection to free memory.
  */
 public final class ClientConnection extends RequestOrigin implements ConnectionHandler {
 
@@ -124,7 +125,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return metrics;
     }
 
-    /** The client has logged in with SASL, with a delegation token unless its id is null. */
+    /** Called when SASL authentication succeeds. {@code tokenId} is null unless the client used a delegation token. */
     void loggedIn(Principal principal, @Nullable String tokenId) {
         client = new ClientInfo(principal, client.address(), client.listenerName(), tokenId);
         frames.limit(host.maxFrameBytes());
@@ -212,7 +213,10 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return memory;
     }
 
-    /** The memory that is charged for requests although there are none; 0 unless there is a bug, or a loan. */
+    /**
+     * The request memory that is still charged when no request is in flight. This is 0 unless there is a leak, or
+     * another shard is still using a received frame.
+     */
     long leakedBytes() {
         return inFlight.isEmpty() ? memory.requestBytes() - memory.frameBytes() : 0;
     }
@@ -221,7 +225,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         return login != null && !login.hasSucceeded();
     }
 
-    /** Closes the connection if its login, its frame or its responses have missed their deadline. */
+    /** Closes the connection if authenticating, receiving a request or sending responses has timed out. */
     void checkDeadlines() {
         // The budget may no longer be short.
         pauseOrResume();
@@ -410,7 +414,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         });
     }
 
-    /** Handles a request. Returns false if no further one may be read. */
+    /** Handles a request. Returns false if no more requests may be read. */
     private boolean serve(DirectBuffer buffer, int offset, int lengthBytes) {
         host.requests().received(lengthBytes);
         boolean continueReading = host.pipeline().serve(this, buffer, offset, lengthBytes);
@@ -459,7 +463,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         presence().end();
     }
 
-    /** The connection as its account sees it. */
+    /** Lets the memory budget identify the connection's user, check its progress and evict it. */
     private final class Owner implements MemoryAccount.Owner {
         /** Clients without an identity are one user, so that they cannot outweigh others with many addresses. */
         @Override
@@ -481,7 +485,7 @@ public final class ClientConnection extends RequestOrigin implements ConnectionH
         }
     }
 
-    /** Handles the frames. */
+    /** Handles each request frame received on the connection. */
     private final class Requests implements FrameHandler {
         @Override
         public boolean onFrame(DirectBuffer buffer, int offset, int lengthBytes) {

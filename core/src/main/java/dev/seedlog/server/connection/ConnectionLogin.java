@@ -25,13 +25,14 @@ import dev.seedlog.wire.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The login of a client with SASL. Each failed login gets the same response after the same delay, so guesses are slow
- * and reveal nothing. A session can have a lifetime, after which the client must have logged in again (KIP-368).
+ * Runs SASL authentication for one client connection. Invalid credentials always get the same response after the same
+ * delay, which slows down password guessing and reveals nothing. A session can have a limited lifetime, in which case
+ * the client must re-authenticate before it expires (KIP-368).
  */
 final class ConnectionLogin implements SaslLogin {
 
     private static final long NEVER = Long.MAX_VALUE;
-    /** Clients may log in again at most once in this time, as in Kafka. */
+    /** The minimum interval between re-authentications, as in Kafka. */
     private static final long SHORTEST_SESSION_NANOS = Nanos.ofSeconds(1);
     /** An exchange keeps up to three copies of a message, with two bytes a character. This leaves a margin. */
     private static final int MESSAGE_COPIES = 12;
@@ -50,7 +51,9 @@ final class ConnectionLogin implements SaslLogin {
     private long startNanos;
     private long loggedInNanos;
     private long sessionNanos = NEVER;
-    /** The limit of the session as of the handshake, because the mechanism may be disabled during the login. */
+    /**
+     * The maximum session lifetime, saved at the handshake because the mechanism may be disabled mid-authentication.
+     */
     private long limitMs;
     private @Nullable Timer delay;
 
@@ -65,29 +68,29 @@ final class ConnectionLogin implements SaslLogin {
         return state == LoginState.BARE_MESSAGES;
     }
 
-    /** Whether the login has failed, so that no more requests are read. */
+    /** Whether authentication has failed, so that no more requests are read. */
     boolean hasFailed() {
         return state == LoginState.FAILED;
     }
 
-    /** Whether the client has logged in, and neither its session nor its delegation token has ended. */
+    /** Whether the client has authenticated, and neither its session nor its delegation token has ended. */
     boolean isValid(long nowNanos) {
         String tokenId = connection.client().tokenId();
         return principal != null && (sessionNanos == NEVER || nowNanos - loggedInNanos < sessionNanos)
                 && (tokenId == null || listener.isValidDelegationToken(tokenId));
     }
 
-    /** Whether the client has logged in, but did not do so again in time. */
+    /** Whether the client authenticated earlier but did not re-authenticate in time. */
     boolean hasExpired(long nowNanos) {
         return principal != null && !isValid(nowNanos);
     }
 
-    /** Whether the client has logged in at least once. */
+    /** Whether the client has authenticated at least once. */
     boolean hasSucceeded() {
         return principal != null;
     }
 
-    /** The estimated memory of an unfinished login. */
+    /** The estimated memory of an unfinished authentication exchange. */
     long memoryBytes() {
         return exchange == null ? 0 : MESSAGE_COPIES * exchangedBytes;
     }
@@ -175,7 +178,7 @@ final class ConnectionLogin implements SaslLogin {
     }
 
     private byte[] respondTo(BufferSlice message) throws SaslException {
-        // The frames of a client that logs in again have the limit of requests.
+        // Check the size here, because during re-authentication frames are limited only by the maximum request size.
         if (message.lengthBytes() > listener.config().largestMessageBytes()) {
             throw new SaslException("a message is larger than sasl.server.max.receive.size");
         }
@@ -234,7 +237,7 @@ final class ConnectionLogin implements SaslLogin {
         });
     }
 
-    /** The exchange, during a login. */
+    /** The current SASL exchange. Only available during authentication. */
     private SaslExchange requireExchange() {
         return requireNonNull(exchange);
     }

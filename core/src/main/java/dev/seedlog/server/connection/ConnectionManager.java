@@ -36,14 +36,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The client connections of a shard. It accepts them within the limits, and closes idle and stalled ones. */
+/**
+ * Manages a shard's client connections. Accepts new connections within the configured limits, and closes connections
+ * that are idle or stalled.
+ */
 public final class ConnectionManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionManager.class);
 
     /** The number of idle checks in {@code connections.max.idle.ms}. */
     private static final int IDLE_CHECKS = 4;
-    /** So many connections to the listener of brokers never give way, so that clients cannot stop their logins. */
+    /**
+     * The number of unauthenticated inter-broker connections that are never evicted, so that clients cannot prevent
+     * brokers from authenticating.
+     */
     private static final int RESERVED_BROKER_LOGINS = 8;
     private static final long DEADLINE_CHECK_NANOS = Nanos.ofSeconds(1);
 
@@ -69,7 +75,7 @@ public final class ConnectionManager {
     private final MemoryPoolMetrics memory;
     private final RepeatedEvents rejected = new RepeatedEvents(LOG::info);
     private final RepeatedEvents limited = new RepeatedEvents(LOG::warn);
-    /** The connections that have queued responses in this turn, and in the one before. */
+    /** The connections that queued responses in the current and the previous event loop iteration. */
     private List<ClientConnection> sending = new ArrayList<>();
     private List<ClientConnection> sentBefore = new ArrayList<>();
     private int maxReadBytes = Integer.MAX_VALUE;
@@ -85,7 +91,7 @@ public final class ConnectionManager {
 
     /**
      * @param budget the memory of the connections
-     * @param sasl the listeners whose clients log in with SASL
+     * @param sasl the listeners whose clients authenticate with SASL
      * @param certificates the principals of other clients
      */
     public ConnectionManager(ShardEnv env, ConnectionLimits limits, MemoryBudget budget, RequestPipeline pipeline,
@@ -191,7 +197,7 @@ public final class ConnectionManager {
         }
     }
 
-    /** Releases received frames at the end of the turn. */
+    /** Releases received frames at the end of the event loop iteration. */
     public void endTurn() {
         loans.endTurn();
         frameBuffers.endTurn();
@@ -199,7 +205,7 @@ public final class ConnectionManager {
         if (budget.hasWaiters()) {
             limitReads(FrameBuffers.MIN_BYTES);
         }
-        // Sockets are written after this call, so what they did not take is only known a turn later.
+        // Sockets are written after this call, so the unsent bytes are not known until the next event loop iteration.
         List<ClientConnection> written = sentBefore;
         for (int i = 0; i < written.size(); i++) {
             written.get(i).measure();
@@ -326,8 +332,9 @@ public final class ConnectionManager {
     }
 
     /**
-     * A connection has logged in, or has sent its first request to a listener without SASL. Only now does a broker
-     * above {@code max.connections} replace a client. If this shard has none, the node stays above its limit.
+     * Called when a connection authenticates, or sends its first request on a listener without SASL. Only at this point
+     * does a broker connection admitted above {@code max.connections} evict a client connection. If this shard has no
+     * client connection, the node stays above its limit.
      */
     void introduced(ClientConnection connection) {
         strangers.remove(connection);

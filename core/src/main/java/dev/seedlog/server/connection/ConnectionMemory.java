@@ -7,8 +7,9 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges the buffers of a connection to its account. The buffer of a frame grows as bytes arrive, by a factor of 16.
- * So a client must send a 16th of the memory that it gets, and at most a 15th of a frame is copied.
+ * Charges a connection's buffers to its memory account. A request's receive buffer grows by a factor of 16 as data
+ * arrives. A client must therefore actually send 1/16 of the memory that is allocated for it, and growing the buffer
+ * copies at most 1/15 of the request.
  */
 final class ConnectionMemory implements FrameMemory {
 
@@ -58,7 +59,7 @@ final class ConnectionMemory implements FrameMemory {
             });
             return null;
         }
-        // Charged first: a large allocation takes long, and other shards must see its loan meanwhile.
+        // Charge first: a large allocation is slow, and other shards must see the reservation in the meantime.
         account.charge(capacity);
         MutableDirectBuffer buffer = buffers.acquire(capacity, onFree);
         if (buffer != null) {

@@ -8,10 +8,11 @@ import java.util.List;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Lends received frames to other shards. A frame with its own buffer is lent without a copy. A small frame in the
- * shared receive buffer is copied, because the buffer is needed for the next reads.
+ * Keeps received request frames alive while other shards process them. A frame that has a dedicated buffer is passed on
+ * without copying. A small frame in the shared receive buffer is copied, because that buffer is needed for the next
+ * read.
  *
- * <p>Lent bytes are charged to the client that sent them.
+ * <p>The retained bytes count against the memory account of the client that sent them.
  */
 public final class FrameLoans {
 
@@ -19,21 +20,21 @@ public final class FrameLoans {
     private final List<Loan> ofTurn = new ArrayList<>();
     private int open;
 
-    /** Starts without loans. */
+    /** Starts with no retained frames. */
     FrameLoans(FrameBuffers buffers) {
         this.buffers = buffers;
     }
 
     /**
-     * Lent bytes.
+     * Request bytes that are retained for use by another shard.
      *
-     * @param bytes their position
-     * @param loan returned by the borrower when it is finished
+     * @param bytes the retained bytes
+     * @param loan the buffer reference, which the other shard releases when it has finished
      */
     public record Lent(BufferSlice bytes, Loan loan) {
     }
 
-    /** Lends bytes of a frame that was received in this turn. */
+    /** Retains part of a frame for another shard. The frame must have arrived in this event loop iteration. */
     public Lent lend(RequestOrigin client, BufferSlice bytes) {
         for (int i = 0; i < ofTurn.size(); i++) {
             if (ofTurn.get(i).buffer() == bytes.buffer()) {
@@ -58,7 +59,7 @@ public final class FrameLoans {
         return new Loan(client, buffer);
     }
 
-    /** A borrower has returned a loan. */
+    /** Called when another shard releases its reference to a buffer. */
     public void returned(Loan loan) {
         if (loan.returnedByOne()) {
             open--;
@@ -67,12 +68,12 @@ public final class FrameLoans {
         }
     }
 
-    /** Whether all loans were returned. */
+    /** Whether all retained buffers have been released. */
     boolean isEmpty() {
         return open == 0;
     }
 
-    /** Ends the turn. Its frames cannot be lent afterwards. */
+    /** Ends the event loop iteration. Frames received in this iteration can no longer be retained. */
     void endTurn() {
         ofTurn.clear();
     }

@@ -4,8 +4,9 @@ import dev.seedlog.request.RequestOrigin;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A buffer of received bytes that other shards use. They may change their part of it in the turn in which they receive
- * it, and return it after that. Only the lender reads its fields.
+ * A reference-counted receive buffer that other shards are using. Each of those shards may modify its part of the
+ * buffer during the event loop iteration in which it receives the buffer, and then releases its reference. Only the
+ * shard that owns the buffer accesses this object's fields.
  */
 public final class Loan {
 
@@ -31,9 +32,9 @@ public final class Loan {
     }
 
     /**
-     * Counts a returned loan.
+     * Decrements the reference count.
      *
-     * @return true if it was the last one
+     * @return true if this was the last reference
      */
     boolean returnedByOne() {
         return --borrowers == 0;

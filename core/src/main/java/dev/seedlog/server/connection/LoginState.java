@@ -1,6 +1,6 @@
 package dev.seedlog.server.connection;
 
-/** The states of a connection's login with SASL. */
+/** The states of SASL authentication on a connection. */
 enum LoginState {
 
     /** The client must choose a mechanism. */
@@ -9,8 +9,8 @@ enum LoginState {
     MESSAGES,
     /** The client sends messages of the mechanism without request headers, as old clients do. */
     BARE_MESSAGES,
-    /** The client has logged in. It may log in again (KIP-368). */
+    /** The client has authenticated. It may re-authenticate (KIP-368). */
     LOGGED_IN,
-    /** The login has failed. The response is delayed; after it, the connection is closed. */
+    /** Authentication has failed. The response is sent after a delay, and the connection is then closed. */
     FAILED
 }

@@ -15,7 +15,7 @@ import dev.seedlog.wire.frame.Dialect;
 import dev.seedlog.wire.message.ResponseHeader;
 import org.agrona.ExpandableDirectByteBuffer;
 
-/** Encodes responses in a buffer that the connections of a shard share, and queues them. */
+/** Encodes responses and queues them for sending. All connections on a shard share one encoding buffer. */
 final class ResponseSender {
 
     private static final int KEPT_ENCODING_BYTES = 64 * 1024;

@@ -9,8 +9,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of a shard that have not logged in, or have sent no request to a listener without SASL. At a limit,
- * one of them gives way to each new connection. So idle sockets cannot keep out a node, or a user who can log in.
+ * Tracks a shard's "strangers": connections that have not authenticated yet or, on a listener without SASL, have not
+ * sent a request yet. When a connection limit is reached, a stranger is closed for each new connection. This keeps idle
+ * sockets from locking out other nodes or legitimate users.
  */
 final class Strangers {
     /** The number of oldest strangers among which one is chosen, so that a choice takes constant time. */
@@ -45,7 +46,10 @@ final class Strangers {
                 .map(Map.Entry::getValue).max(Comparator.comparingInt(Set::size)).map(this::choose).orElse(null);
     }
 
-    /** The address with the most strangers gives way first, so that a flood does not interrupt a slow login. */
+    /**
+     * Evicts from the address with the most strangers first, so that a connection flood does not interrupt another
+     * client's slow authentication.
+     */
     private @Nullable ClientConnection choose(Set<ClientConnection> oldestFirst) {
         return oldestFirst.stream().limit(CANDIDATES)
                 .max(Comparator.comparingInt(each -> countByAddress.getOrDefault(each.remote().host(), 0)))

@@ -3,8 +3,8 @@ package dev.seedlog.server.connection;
 import dev.seedlog.base.Nanos;
 
 /**
- * The progress of a frame that arrives, or of responses that leave. A transfer advances when another 32nd of it has
- * moved, so a peer cannot keep a large one alive with single bytes.
+ * Detects stalls while a request is being received or responses are being sent. Progress is recorded only after another
+ * 1/32 of the data has been transferred, so a peer cannot keep a large transfer alive by trickling single bytes.
  */
 final class Transfer {
 

@@ -1,5 +1,5 @@
 /**
- * Client connections: frames, logins and the order of responses. Begin with
+ * Client connection handling: request framing, authentication and response ordering. Start reading at
  * {@link dev.seedlog.server.connection.ClientConnection}.
  */
 @NullMarked

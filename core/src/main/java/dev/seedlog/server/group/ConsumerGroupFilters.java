@@ -12,7 +12,7 @@ import dev.seedlog.wire.message.ConsumerGroupHeartbeatRequest;
 import dev.seedlog.wire.message.ConsumerGroupHeartbeatResponse;
 import java.util.stream.Stream;
 
-/** The checks of the topics in the requests and responses of consumer groups. */
+/** Authorizes the topics in ConsumerGroupHeartbeat requests and ConsumerGroupDescribe responses. */
 final class ConsumerGroupFilters {
 
     /** DESCRIBE on each topic that a heartbeat names. The coordinator checks those that a pattern selects. */

@@ -27,11 +27,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Handles the APIs of consumer groups (KIP-848):
+ * Handles the consumer group APIs (KIP-848):
+ *
  * <ul>
- * <li>ConsumerGroupHeartbeat, versions 0 and 1. In 1 the client chooses its member id, and may send a regular
+ * <li>ConsumerGroupHeartbeat, versions 0 and 1. In version 1, the client chooses its member id, and may send a regular
  *     expression.
- * <li>ConsumerGroupDescribe, versions 0 and 1. Version 1 tells the protocol of each member (KIP-1099).
+ * <li>ConsumerGroupDescribe, versions 0 and 1. Version 1 reports which protocol each member uses (KIP-1099).
  * </ul>
  */
 final class ConsumerGroupHandlers {

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles DescribeShareGroupOffsets, versions 0 and 1. The start offsets come from the share coordinators. Version 1
- * has the lag (KIP-1226), for which the leaders are asked too.
+ * adds the lag (KIP-1226), which also requires querying the partition leaders.
  */
 final class DescribeShareGroupOffsetsHandler {
 
@@ -98,7 +98,7 @@ final class DescribeShareGroupOffsetsHandler {
         results.allAsked();
     }
 
-    /** The description of one group. */
+    /** Gathers the offsets for one group in the request. */
     private final class Description {
         private final RequestContext context;
         private final String groupId;

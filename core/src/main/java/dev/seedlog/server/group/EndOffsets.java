@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The high watermarks of partitions with committed offsets. Those that this shard leads are known. The leaders of the
- * others are asked after each report, so the next report has them. Without reports, no requests are sent.
+ * Provides the partition high watermarks needed for consumer lag metrics. Values for partitions that this shard leads
+ * are read directly. Other values are fetched from the partition leaders after each metrics report, for use in the next
+ * report. No requests are sent unless metrics are being collected.
  */
 public final class EndOffsets {
 
@@ -49,7 +50,7 @@ public final class EndOffsets {
         return known.getOrDefault(elsewhere, UNKNOWN);
     }
 
-    /** Asks for the ends that the report lacked, or that are as old as the last one. */
+    /** Fetches the high watermarks that the latest metrics report needed from other leaders. */
     void refresh() {
         known.keySet().retainAll(wanted);
         if (!isAsking && !wanted.isEmpty()) {

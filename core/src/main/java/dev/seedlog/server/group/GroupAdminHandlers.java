@@ -26,12 +26,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Serves the administration of groups:
+ * Handles the group admin APIs:
+ *
  * <ul>
- * <li>DescribeGroups, versions 0 to 6. Version 3 returns the authorized operations (KIP-430), 6 distinguishes missing
- * groups from dead ones (KIP-1043).
- * <li>ListGroups, versions 0 to 5. Version 4 filters by state (KIP-518), 5 by type (KIP-848).
- * <li>DeleteGroups, versions 0 to 3 (KIP-229). Version 3 has a message for errors of plugins, so it is null here.
+ * <li>DescribeGroups, versions 0 to 6. Version 3 returns the authorized operations (KIP-430), and version 6
+ *     distinguishes missing groups from dead groups (KIP-1043).
+ * <li>ListGroups, versions 0 to 5. Version 4 filters by state (KIP-518), and version 5 filters by type (KIP-848).
+ * <li>DeleteGroups, versions 0 to 3 (KIP-229). Version 3 adds a message for plugin errors, which is always null in
+ *     Seedlog.
  * </ul>
  */
 public final class GroupAdminHandlers {

@@ -29,7 +29,7 @@ import dev.seedlog.wire.message.TxnOffsetCommitRequest;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** The rows of the APIs of classic groups, and of those that all types share. */
+/** Registers the classic group APIs and the APIs that are common to all group types. */
 final class GroupApis {
 
     private GroupApis() {

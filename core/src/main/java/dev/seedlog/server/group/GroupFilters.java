@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The checks of responses about groups. */
+/** Authorization filters for ListGroups and DescribeGroups, and topic checks that the other group APIs share. */
 public final class GroupFilters {
 
     /** DESCRIBE on the cluster, to list all groups, or on each group. */

@@ -31,14 +31,16 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Handles JoinGroup, SyncGroup, Heartbeat and LeaveGroup of the classic protocol.
+ * Handles the classic group protocol's membership APIs.
+ *
  * <ul>
- * <li>JoinGroup, versions 0 to 9: 1 has the rebalance timeout, 4 gives a new member its id first (KIP-394), 5 has
- *     static members (KIP-345), 7 returns the protocol type, 8 has a reason (KIP-800), 9 can let the leader skip the
- *     assignment (KIP-814);
- * <li>SyncGroup, versions 0 to 5: 3 has static members, 5 names protocol type and protocol;
- * <li>Heartbeat, versions 0 to 4: 3 has static members;
- * <li>LeaveGroup, versions 0 to 5: until 2 one member leaves, from 3 on many can.
+ * <li>JoinGroup, versions 0 to 9. Later versions add the rebalance timeout (v1), a separate round trip to assign the
+ *     member id (v4, KIP-394), static members (v5, KIP-345), the protocol type in the response (v7), a join reason (v8,
+ *     KIP-800), and the option for the leader to skip assignment (v9, KIP-814).
+ * <li>SyncGroup, versions 0 to 5. Version 3 adds static members, and version 5 adds the protocol type and name.
+ * <li>Heartbeat, versions 0 to 4. Version 3 adds static members.
+ * <li>LeaveGroup, versions 0 to 5. Up to version 2, a request removes one member; from version 3, it can remove
+ *     several.
  * </ul>
  */
 public final class GroupMembershipHandlers {

@@ -18,8 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups of a shard's coordinators ({@code kafka.coordinator.group:type=GroupMetadataManager}), and the lag of
- * their consumers.
+ * Reports group counts ({@code kafka.coordinator.group:type=GroupMetadataManager}) and consumer lag for the group
+ * coordinators on a shard.
  */
 public final class GroupMetrics {
 
@@ -54,7 +54,7 @@ public final class GroupMetrics {
         this.eachPartition = eachPartition;
     }
 
-    /** A type of groups with a group epoch, and its states. */
+    /** The name and possible states of a non-classic group type. */
     private record ModernType(String name, List<String> states) {
     }
 
@@ -96,7 +96,7 @@ public final class GroupMetrics {
         return MetricName.of("kafka.coordinator.group", "GroupMetadataManager", metric);
     }
 
-    /** Compares committed offsets with the ends of the partitions. */
+    /** Computes consumer lag by comparing committed offsets with partition high watermarks. */
     private final class Lags {
         private final @Nullable MetricTable partitions;
         private final Map<String, Long> byGroup = new LinkedHashMap<>();

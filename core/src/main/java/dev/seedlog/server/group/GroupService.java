@@ -33,7 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Coordinates the groups in the partitions of {@code __consumer_offsets} that a shard leads. */
+/** Runs the group coordinators for the {@code __consumer_offsets} partitions that a shard leads. */
 public final class GroupService implements BrokerService {
 
     private static final String TOPIC = InternalTopics.CONSUMER_OFFSETS;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Splits a request with a list of groups over the shards of their coordinators. */
+/** Splits a request that lists several groups across the shards that run those groups' coordinators. */
 final class GroupSplitter<Q extends WireMessage, G, A extends WireMessage, R> extends CoordinatorSplitter<Q, G, A, R> {
 
     private final Function<Q, List<G>> groups;

@@ -11,8 +11,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Splits ListGroups: every shard returns its groups. If one fails, the response is an error, because a partial list
- * would look complete.
+ * Sends ListGroups to every shard and merges the results. If any shard fails, the response is an error, because the
+ * client would mistake a partial list for a complete list.
  */
 final class ListGroupsSplitter implements Splitter<ListGroupsRequest, ListGroupsResponse> {
 

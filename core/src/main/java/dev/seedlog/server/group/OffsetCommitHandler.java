@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles OffsetCommit, versions 2 to 10. Until version 4 a request may have its own retention. Version 6 has leader
- * epochs (KIP-320), 7 static members (KIP-345), 10 topic ids (KIP-848).
+ * Handles OffsetCommit, versions 2 to 10. Up to version 4, a request can specify its own retention time. Later versions
+ * add leader epochs (v6, KIP-320), static members (v7, KIP-345) and topic ids (v10, KIP-848).
  */
 public final class OffsetCommitHandler {
 
@@ -95,7 +95,7 @@ public final class OffsetCommitHandler {
                 .partitions(partitions).build();
     }
 
-    /** The partitions of a request: the existing ones, and the others with their errors. */
+    /** Separates a request's existing partitions from its unknown partitions, which get an error. */
     private static final class Sorted {
         private final OffsetCommitRequest request;
         private final List<OffsetCommitRequest.OffsetCommitRequestTopic> known = new ArrayList<>();

@@ -26,8 +26,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The check of topics in OffsetFetch: DESCRIBE on each. A request for all topics only returns those. Versions before 8
- * have a single group.
+ * Authorizes the topics in OffsetFetch, each of which requires DESCRIBE. A request for all topics returns only the
+ * authorized topics. Requests before version 8 contain a single group.
  */
 public final class OffsetFetchFilter implements AccessFilter<OffsetFetchRequest> {
 

@@ -21,8 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles OffsetFetch, versions 1 to 10. Since version 2, no topics mean all. Version 7 can require stable offsets
- * (KIP-447), 8 has several groups (KIP-709), 10 topic ids (KIP-848).
+ * Handles OffsetFetch, versions 1 to 10. From version 2, a null topic list requests all topics. Later versions add the
+ * option to require stable offsets (v7, KIP-447), multiple groups per request (v8, KIP-709) and topic ids (v10,
+ * KIP-848).
  */
 public final class OffsetFetchHandler {
 

@@ -12,7 +12,7 @@ import dev.seedlog.wire.message.OffsetDeleteResponse;
 import dev.seedlog.wire.message.TxnOffsetCommitRequest;
 import dev.seedlog.wire.message.TxnOffsetCommitResponse;
 
-/** The checks of committed offsets: READ on each topic. */
+/** Authorization filters for committing and deleting offsets, which require READ on each topic. */
 public final class OffsetFilters {
 
     private static final AccessFilter<OffsetDeleteRequest> TOPICS_OF_DELETE = new ItemFilter<>(

@@ -42,8 +42,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles AlterShareGroupOffsets and DeleteShareGroupOffsets, each in version 0. Both need an empty group, and READ on
- * each topic.
+ * Handles AlterShareGroupOffsets and DeleteShareGroupOffsets, each in version 0. Both APIs require the group to be
+ * empty and the client to have READ permission on each topic.
  */
 final class ShareOffsetsHandlers {
 
@@ -72,7 +72,7 @@ final class ShareOffsetsHandlers {
                 .failsWithErrorCode(error -> notDeleted(Rejection.of(error))).handledBy(this::delete);
     }
 
-    /** A topic in a request: its metadata if the client may read it, or else the error. */
+    /** A topic named in a request, resolved to its metadata, or to an error if the topic is unknown or unauthorized. */
     private record NamedTopic(String name, @Nullable TopicImage image, Rejection rejection) {
         Uuid id() {
             return image == null ? Uuid.ZERO : image.id();

@@ -60,7 +60,7 @@ final class ShareStateChanges {
         });
     }
 
-    /** Runs the change that a heartbeat has begun. After a failure, a later heartbeat begins it again. */
+    /** Runs a state change that a heartbeat triggered. If the change fails, a later heartbeat retries it. */
     void runUnattended(StateChange change) {
         run(change, Reply.of(results -> firstError(results.values()).ifPresent(error -> warnings.add(clock.nanoTime(),
                 "Could not initialize share partitions, so their members wait: " + error.error(),
@@ -68,7 +68,7 @@ final class ShareStateChanges {
                 rejection -> LOG.debug("Group {}: initialization not recorded: {}", change.groupId(), rejection)));
     }
 
-    /** Deletes all states of an empty share group. For any other group, {@code then} runs at once. */
+    /** Deletes all share state of an empty share group. For any other group, {@code then} runs immediately. */
     void deleteAll(String groupId, Runnable then, Consumer<Rejection> onRejection) {
         coordinators.submit(groupId, groups -> groups.of(ShareGroups.class).deleteAllOffsets(groupId),
                 Reply.of(needed -> needed.ifPresentOrElse(

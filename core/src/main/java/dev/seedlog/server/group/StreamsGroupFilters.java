@@ -15,7 +15,7 @@ import dev.seedlog.wire.message.StreamsGroupHeartbeatRequest;
 import dev.seedlog.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.stream.Stream;
 
-/** The checks of the topologies in the requests and responses of streams groups: DESCRIBE on each topic. */
+/** Authorization filters for the streams group APIs, which require DESCRIBE on every topic in the topology. */
 final class StreamsGroupFilters {
 
     static final AccessFilter<StreamsGroupHeartbeatRequest> HEARTBEAT = (context, request, access, next, failure) -> {

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles StreamsGroupHeartbeat and StreamsGroupDescribe, each in versions 0 and 1 (KIP-1071), and
- * StreamsGroupTopologyDescriptionUpdate. Only a plugin stores descriptions of topologies (KIP-1331). As in a Kafka
- * without one, no member is asked for a description, and an update is rejected.
+ * StreamsGroupTopologyDescriptionUpdate. Kafka stores topology descriptions only through a plugin (KIP-1331). Seedlog
+ * behaves like Kafka without that plugin: it never asks members for a description, and it rejects updates.
  */
 final class StreamsGroupHandlers {
 

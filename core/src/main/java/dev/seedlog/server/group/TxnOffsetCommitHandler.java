@@ -28,9 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles TxnOffsetCommit, versions 0 to 6: commits offsets in a producer's transaction. Version 2 has leader epochs, 3
- * the group member (KIP-447), 4 TRANSACTION_ABORTABLE, 5 adds the group to the transaction (KIP-890). Version 6
- * has topic ids, and tells a missing group and a stale member epoch from a wrong generation (KIP-1319).
+ * Handles TxnOffsetCommit, versions 0 to 6, which commits offsets as part of a producer's transaction. Later versions
+ * add leader epochs (v2), group member validation (v3, KIP-447) and TRANSACTION_ABORTABLE (v4). Version 5 implicitly
+ * adds the group to the transaction (KIP-890). Version 6 uses topic ids, and distinguishes a missing group or a stale
+ * member epoch from an illegal generation (KIP-1319).
  */
 final class TxnOffsetCommitHandler {
 

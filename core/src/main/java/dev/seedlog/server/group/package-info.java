@@ -1,9 +1,10 @@
 /**
- * The APIs of consumer groups and their committed offsets, and the metrics of groups and their lag. The shard of the
- * group's coordinator serves them.
- * Begin with {@link dev.seedlog.server.group.GroupService}; {@code GroupApis} has its rows.
+ * Handlers for the group and committed offset APIs, plus group and consumer lag metrics. Each request is served by the
+ * shard that runs the group's coordinator. Start reading at {@link dev.seedlog.server.group.GroupService};
+ * {@code GroupApis} registers the APIs.
  *
- * <p>A handler converts requests and responses. The group protocol is in {@code dev.seedlog.group}.
+ * <p>The handlers only translate requests and responses. The group protocols are implemented in
+ * {@code dev.seedlog.group}.
  */
 @NullMarked
 package dev.seedlog.server.group;

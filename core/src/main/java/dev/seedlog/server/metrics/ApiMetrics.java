@@ -8,7 +8,7 @@ import dev.seedlog.metric.RequestTimes;
 import dev.seedlog.wire.ErrorCode;
 import java.util.function.LongSupplier;
 
-/** The requests of one API on a shard ({@code kafka.network:type=RequestMetrics}). */
+/** Request metrics for one API on a shard ({@code kafka.network:type=RequestMetrics}). */
 final class ApiMetrics {
 
     private static final double MS_PER_MICRO = 1e-3;

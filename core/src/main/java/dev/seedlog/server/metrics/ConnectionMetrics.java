@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** The client connections of a shard by listener ({@code kafka.server:type=socket-server-metrics}). */
+/** Client connection metrics for a shard, by listener ({@code kafka.server:type=socket-server-metrics}). */
 public final class ConnectionMetrics {
 
     private static final String TYPE = "socket-server-metrics";
@@ -76,7 +76,7 @@ public final class ConnectionMetrics {
         return text.length() > LONGEST_SOFTWARE ? RequestOrigin.Software.UNKNOWN.name() : text;
     }
 
-    /** A client library on a listener. */
+    /** The key for counting connections by listener and client software. */
     private record ClientLibrary(String listener, RequestOrigin.Software software) {
     }
 }

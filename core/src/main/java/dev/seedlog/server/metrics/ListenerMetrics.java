@@ -7,7 +7,7 @@ import dev.seedlog.metric.MetricValue;
 import dev.seedlog.metric.RecentValues;
 import java.util.function.LongSupplier;
 
-/** The connections of a listener on a shard. */
+/** Connection metrics for one listener on a shard. */
 public final class ListenerMetrics {
 
     private static final double NANOS_PER_MS = 1e6;
@@ -30,7 +30,7 @@ public final class ListenerMetrics {
         return connections;
     }
 
-    /** The logins of clients. */
+    /** The authentication metrics. */
     public LoginMetrics logins() {
         return logins;
     }
@@ -42,7 +42,7 @@ public final class ListenerMetrics {
         }
     }
 
-    /** A connection was closed, because its client did not log in again in time (KIP-368). */
+    /** A connection was closed, because its client did not re-authenticate in time (KIP-368). */
     public void expired() {
         expired++;
     }

@@ -7,8 +7,8 @@ import dev.seedlog.metric.RecentValues;
 import java.util.function.LongSupplier;
 
 /**
- * The logins of the clients of a listener, with SASL or by a TLS handshake. A client whose session is limited logs in
- * again on the same connection (KIP-368), which is counted apart.
+ * SASL and TLS authentication metrics for a listener. Re-authentications on an existing connection (KIP-368) are
+ * counted separately.
  */
 public final class LoginMetrics {
 
@@ -29,27 +29,27 @@ public final class LoginMetrics {
         this.latenciesMs = new RecentValues(nanoTime);
     }
 
-    /** A client has logged in. */
+    /** Records a successful authentication. */
     public void succeeded() {
         successful.mark();
     }
 
-    /** A client has logged in with a version of SASL that cannot log in again. */
+    /** Records a successful authentication by a client that does not support re-authentication. */
     public void succeededWithOldVersion() {
         successful.mark();
         oldClients++;
     }
 
-    /** A client has logged in again, which took this long. */
+    /** Records a successful re-authentication and its latency. */
     public void succeededAgain(long nanos) {
         successfulAgain.mark();
         latenciesMs.add(nanos / NANOS_PER_MS);
     }
 
     /**
-     * A login has failed.
+     * Records a failed authentication.
      *
-     * @param isLoggedIn whether the client had logged in before
+     * @param isLoggedIn whether this was a re-authentication
      */
     public void failed(boolean isLoggedIn) {
         (isLoggedIn ? failedAgain : failed).mark();

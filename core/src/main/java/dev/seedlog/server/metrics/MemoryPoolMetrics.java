@@ -7,7 +7,7 @@ import dev.seedlog.metric.MetricValue;
 import dev.seedlog.request.memory.MemoryBudget;
 import java.util.function.LongSupplier;
 
-/** The metrics of a memory budget: its use, the time for which clients had to wait for it, and evictions. */
+/** Metrics for a shard's request memory budget: usage, time that clients spent waiting for memory, and evictions. */
 public final class MemoryPoolMetrics {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -28,7 +28,7 @@ public final class MemoryPoolMetrics {
         this.depletedNanos = new Meter("nanoseconds", nanoTime);
     }
 
-    /** A turn ends, after which requests wait for memory or not. */
+    /** Records, at the end of an event loop iteration, whether any request is waiting for memory. */
     public void endTurn(boolean isWaitedFor) {
         if (isDepleted) {
             depletedNanos.mark(nanoTime.getAsLong() - sinceNanos);

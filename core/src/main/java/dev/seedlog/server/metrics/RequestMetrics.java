@@ -13,12 +13,12 @@ import dev.seedlog.wire.ErrorCounter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of a shard's clients, by API. Requests without a response (acks=0) count when they are handled; those of
- * closed connections do not count.
+ * Per-API request metrics for a shard. A request that has no response (acks=0) is counted once it has been handled. A
+ * request is not counted if its connection closes first.
  *
- * <p>The times have Kafka's names. RequestQueueTimeMs is the wait for earlier requests of the same turn. LocalTimeMs is
- * the time to read, decrypt and handle the request on the shard of the connection. The work of other shards is part of
- * RemoteTimeMs.
+ * <p>The latency metrics use Kafka's names. RequestQueueTimeMs is the time spent waiting for earlier requests in the
+ * same event loop iteration. LocalTimeMs is the time to read, decrypt and handle the request on the connection's shard.
+ * Work done on other shards is included in RemoteTimeMs.
  */
 public final class RequestMetrics {
 
@@ -51,7 +51,10 @@ public final class RequestMetrics {
         return nowNanos;
     }
 
-    /** A frame was received. Its handling begins with the turn, or when the request before it is done. */
+    /**
+     * Records that a frame was received. Handling is timed from the start of the event loop iteration or the end of the
+     * previous request, whichever is later.
+     */
     public void received(int frameBytes) {
         sizeBytes = frameBytes;
         startNanos = Math.max(clock.nanoTime(), nowNanos);

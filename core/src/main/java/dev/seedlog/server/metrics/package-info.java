@@ -1,4 +1,4 @@
-/** The metrics of requests, by API. */
+/** Metrics for client requests, connections, authentication and request memory. */
 @NullMarked
 package dev.seedlog.server.metrics;
 

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * AlterReplicaLogDirs, versions 1 and 2 (KIP-113): moves replicas of this broker to other log directories. The response
- * confirms that the moves have started; DescribeLogDirs shows their progress. Version 2 is flexible.
+ * Handles AlterReplicaLogDirs, versions 1 and 2 (KIP-113): moves replicas of this broker to other log directories. The
+ * response confirms that the moves have started; DescribeLogDirs shows their progress. Version 2 is flexible.
  */
 final class AlterReplicaLogDirsHandler {
 

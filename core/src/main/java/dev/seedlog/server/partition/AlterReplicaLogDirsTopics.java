@@ -7,11 +7,11 @@ import dev.seedlog.wire.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTop
 import java.util.ArrayList;
 import java.util.List;
 
-/** Accesses the topics of an AlterReplicaLogDirs request, which has a list of them for each directory. */
+/** Flattens the per-directory topic lists of an AlterReplicaLogDirs request, so that it can be split across shards. */
 final class AlterReplicaLogDirsTopics
         implements RequestTopics<AlterReplicaLogDirsRequest, AlterReplicaLogDirsTopics.Wanted, Integer> {
 
-    /** The partitions of a topic that are wanted in one directory. */
+    /** The partitions of a topic that should move to the given log directory. */
     record Wanted(String path, AlterReplicaLogDirTopic topic) {
     }
 

@@ -27,9 +27,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 has the size and the free space of the file system
- * (KIP-827), version 5 whether a directory is cordoned (KIP-1066). A request may ask for the {@link SetAsideField},
- * the {@link RejectedLoginsField}, the {@link StoreStatus} and the {@link ShortOfRoomField}.
+ * Handles DescribeLogDirs, versions 1 to 5 (KIP-113). Version 4 adds the file system's total and free space (KIP-827),
+ * and version 5 reports whether a directory is cordoned (KIP-1066).
+ *
+ * <p>Through Seedlog-specific tagged fields, a request can also ask for the size of quarantined data
+ * ({@link SetAsideField}), failed authentications to other nodes ({@link RejectedLoginsField}), the object store status
+ * ({@link StoreStatus}), and whether a directory is low on disk space ({@link ShortOfRoomField}).
  */
 public final class DescribeLogDirsHandler {
 
@@ -104,7 +107,7 @@ public final class DescribeLogDirsHandler {
         return result.topics(topics).build();
     }
 
-    /** The log of a replica, or the copy that is to replace it, which may lack records. */
+    /** Describes a replica's current log, or its future log, which may still be catching up. */
     private static DescribeLogDirsResponse.DescribeLogDirsPartition describe(Replica replica, PartitionLog log) {
         return DescribeLogDirsResponse.DescribeLogDirsPartition.builder().partitionIndex(replica.partition())
                 .partitionSize(log.sizeBytes()).isFutureKey(log != replica.log())

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Splits DescribeLogDirs: every shard returns its logs in each directory. */
+/** Sends DescribeLogDirs to every shard and merges the results by log directory. */
 final class DescribeLogDirsSplitter implements Splitter<DescribeLogDirsRequest, DescribeLogDirsResponse> {
 
     @Override

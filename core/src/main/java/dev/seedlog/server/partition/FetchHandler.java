@@ -34,9 +34,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles Fetch, versions 4 to 18, for consumers and followers. {@link PendingFetch} has the details.
  *
- * <p>Version 5 has the log start offset, 7 sessions (KIP-227), 9 the leader epoch (KIP-320), 11 the consumer's rack
- * (KIP-392), 12 the diverging epoch (KIP-595), 13 topic ids (KIP-516), 15 the follower's broker epoch (KIP-903), 16 the
- * new leader in errors (KIP-951), 18 the follower's high watermark (KIP-1166).
+ * <p>Later versions add the log start offset (v5), fetch sessions (v7, KIP-227), the leader epoch (v9, KIP-320), the
+ * consumer's rack (v11, KIP-392), the diverging epoch (v12, KIP-595), topic ids (v13, KIP-516), the follower's broker
+ * epoch (v15, KIP-903), leader hints in error responses (v16, KIP-951) and the follower's high watermark (v18,
+ * KIP-1166).
  */
 public final class FetchHandler {
 

@@ -43,10 +43,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles ListOffsets, versions 1 to 11: returns the first or last offset, or that of a timestamp or of the largest
- * timestamp (version 7, KIP-734). Version 4 has the leader epoch. Versions 8, 9 and 11 have the first local offset,
- * the last uploaded one (KIP-1005) and the first one that is not uploaded (KIP-1023). Version 10 has a timeout for
- * searches in an object store (KIP-1075).
+ * Handles ListOffsets, versions 1 to 11, which returns the earliest offset, the latest offset or the offset for a
+ * timestamp. Version 4 adds the leader epoch, and version 7 can look up the record with the largest timestamp
+ * (KIP-734).
+ *
+ * <p>For tiered storage, later versions add the earliest local offset (v8), the latest tiered offset (v9, KIP-1005), a
+ * timeout for object store lookups (v10, KIP-1075) and the earliest offset pending upload (v11, KIP-1023).
  */
 public final class ListOffsetsHandler {
 
@@ -87,7 +89,8 @@ public final class ListOffsetsHandler {
         this.remoteTimeoutMs = () -> configs.of(shard.metadata().image().configs())
                 .getLong(BrokerConfigKeys.REMOTE_LIST_OFFSETS_REQUEST_TIMEOUT_MS);
         this.remoteExpirations = new Meter("requests", env.clock()::nanoTime);
-        // Copying a byte is a unit of work. Only the one search that takes several turns copies larger batches.
+        // Copying a byte is a unit of work. Only the one search that spans several event loop iterations copies larger
+        // batches.
         this.search = new OffsetSearch(codecs, budget, budget.sliceWork());
         this.slicedSearch = new OffsetSearch(codecs.second(), budget, Long.MAX_VALUE);
     }
@@ -101,7 +104,9 @@ public final class ListOffsetsHandler {
                 remoteExpirations);
     }
 
-    /** A request whose partitions are searched one after the other, in as many turns as that takes. */
+    /**
+     * Searches a request's partitions one at a time, spreading the work over several event loop iterations if needed.
+     */
     private final class PendingListOffsets implements TurnBudget.Task {
         private final RequestContext context;
         private final ListOffsetsRequest request;
@@ -111,9 +116,9 @@ public final class ListOffsetsHandler {
         private int topicIndex;
         private int partitionIndex;
         private @Nullable StoreWait storeWait;
-        /** The leader whose search takes several turns. */
+        /** The log whose search spans several event loop iterations. */
         private @Nullable ListedLog inSlices;
-        /** Whether the end offset was known when the search began. */
+        /** Whether the end offset was known when the search started. */
         private boolean wasEndKnown;
         @LateInit
         private Progress progress;

@@ -11,7 +11,10 @@ import dev.seedlog.log.TieredLog;
 import dev.seedlog.replica.Replica;
 import org.jspecify.annotations.Nullable;
 
-/** The log that ListOffsets reads, in one leader epoch. A search in slices starts over when either changes. */
+/**
+ * The log and leader epoch that a ListOffsets lookup reads from. A search that spans several event loop iterations
+ * restarts if either of them changes.
+ */
 record ListedLog(PartitionLog log, int leaderEpoch) {
 
     /** The log of a replica in any role; null if it cannot be read. */

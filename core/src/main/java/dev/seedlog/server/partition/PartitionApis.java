@@ -28,7 +28,7 @@ import dev.seedlog.wire.message.OffsetForLeaderEpochResponse;
 import dev.seedlog.wire.message.ProduceRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of the APIs that each shard handles for its partitions. */
+/** Registers the APIs that each shard serves for its own partitions. */
 final class PartitionApis {
 
     private PartitionApis() {

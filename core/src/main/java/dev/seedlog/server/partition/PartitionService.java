@@ -13,7 +13,7 @@ import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.shard.PartitionOwnership;
 import dev.seedlog.server.shard.ShardFetches;
 
-/** Serves the APIs of a shard's partitions, and keeps its fetch sessions. */
+/** Serves the partition-level APIs on a shard, and holds the shard's fetch session cache. */
 public final class PartitionService implements BrokerService {
 
     private final BrokerShard shard;

@@ -36,12 +36,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles Produce, versions 3 to 13. Version 5 has the log start offset, 7 zstd, 8 the invalid records (KIP-467), 10
- * the new leader in errors (KIP-951), 12 adds partitions to transactions (KIP-890), 13 has topic ids (KIP-516).
+ * Handles Produce, versions 3 to 13. Later versions add the log start offset (v5), zstd (v7), per-record errors (v8,
+ * KIP-467), leader hints in error responses (v10, KIP-951), implicit addition of partitions to transactions (v12,
+ * KIP-890) and topic ids (v13, KIP-516).
  *
- * <p>Records are validated and get their offsets in the receive buffer, and are written at the end of the turn. The
- * first batches of a transaction are copied, because they wait for the transaction coordinator. So are batches that
- * wait for a later turn ({@link DeferredAppends}).
+ * <p>Batches are normally validated and assigned offsets in place in the receive buffer, then written at the end of the
+ * event loop iteration. A batch is copied if it must wait, either because it is among the first in a transaction and
+ * needs verification by the transaction coordinator, or because it is deferred to a later iteration
+ * ({@link DeferredAppends}).
  */
 final class ProduceHandler {
 
@@ -143,14 +145,14 @@ final class ProduceHandler {
         return endpoints;
     }
 
-    /** A response that is not complete yet. */
+    /** Collects the per-partition results of a produce request until the response can be sent. */
     private final class Response {
         private final RequestContext context;
-        /** Its topics are needed for the response. Its records are only valid in this turn. */
+        /** Kept for building the response. The records are valid only during the current event loop iteration. */
         private final ProduceRequest request;
         private final @Nullable Acks acks;
         private final PendingProduce pending;
-        /** One for each partition of the request; null while its records wait for a verification or a turn. */
+        /** One result per partition; null while the append awaits verification or a later event loop iteration. */
         private final List<PendingProduce.@Nullable Part> parts = new ArrayList<>();
         /** The partitions that the transaction coordinator has to verify. */
         private List<TransactionVerifier.Question> questions = List.of();

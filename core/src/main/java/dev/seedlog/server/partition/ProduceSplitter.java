@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Splits Produce over shards. Records for other shards are lent, not copied. */
+/** Splits Produce across shards. Other shards get a reference to the received records instead of a copy. */
 final class ProduceSplitter
         extends TopicSplitter<ProduceRequest, TopicProduceData, PartitionProduceData,
                 ProduceResponse, TopicProduceResponse, PartitionProduceResponse> {

@@ -6,8 +6,8 @@ import dev.seedlog.env.ShardEnv;
 import dev.seedlog.env.Timer;
 
 /**
- * Repeats a request that waits for an object store, at growing intervals and until a deadline. A wait for the partition
- * would repeat it at each append.
+ * Retries a request that is waiting for the object store, with increasing backoff, until a deadline. Waiting for
+ * partition changes instead would retry the request on every append.
  */
 final class StoreWait {
     private static final long MIN_DELAY_NANOS = Nanos.ofMillis(2);

@@ -1,9 +1,10 @@
 /**
- * The APIs of partitions: Produce, Fetch, offsets, producers and log directories. Each shard serves them for its own
- * partitions.
- * Begin with {@link dev.seedlog.server.partition.PartitionService}; {@code PartitionApis} has its rows.
+ * Handlers for partition-level APIs: Produce, Fetch, and the offset, producer state and log directory APIs. Each shard
+ * serves these APIs for its own partitions. Start reading at {@link dev.seedlog.server.partition.PartitionService};
+ * {@code PartitionApis} registers the APIs.
  *
- * <p>A handler converts requests and responses. Appends, reads and replication are in {@code dev.seedlog.replica}.
+ * <p>The handlers only translate requests and responses. Appends, reads and replication are implemented in
+ * {@code dev.seedlog.replica}.
  */
 @NullMarked
 package dev.seedlog.server.partition;

@@ -6,7 +6,8 @@ import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.wire.WireMessage;
 
 /**
- * Checks the resources in a request one by one, on the shard that handles it. It is stateless and shared by all shards.
+ * Authorizes the individual resources in a request, on the shard that handles the request. A filter is stateless and
+ * shared by all shards.
  *
  * @param <Q> the request's type
  */

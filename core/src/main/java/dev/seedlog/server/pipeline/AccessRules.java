@@ -5,10 +5,10 @@ import dev.seedlog.wire.WireMessage;
 import java.util.List;
 
 /**
- * The permissions that the clients of an API need.
+ * The authorization rules for an API.
  *
  * @param permissions the required permissions
- * @param filters check single resources, the last one first
+ * @param filters the per-resource authorization filters, applied in reverse order
  * @param <Q> the request's type
  */
 public record AccessRules<Q extends WireMessage>(List<Permission<Q>> permissions, List<AccessFilter<Q>> filters) {

@@ -11,8 +11,8 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the resources in a request one by one, after the request was routed to its shard. {@link AuthorizationStage}
- * has checked the permissions for the whole request before.
+ * Authorizes the individual resources in a request after the request has been routed to its shard.
+ * {@link AuthorizationStage} has already checked the permissions that apply to the entire request.
  */
 public final class AccessStage implements RequestStage {
 

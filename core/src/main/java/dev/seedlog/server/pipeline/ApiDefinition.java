@@ -5,7 +5,8 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 
 /**
- * An API without its handler. It is stateless and shared by all shards.
+ * Describes how an API's requests are decoded, routed, authorized and throttled. Unlike the API's handler, a definition
+ * is stateless and shared by all shards.
  *
  * @param api the API
  * @param lowestVersion the lowest supported version

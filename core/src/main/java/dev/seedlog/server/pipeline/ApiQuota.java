@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * The quota that the requests of an API count towards.
  *
  * @param kind the quota
- * @param exempt whether a request does not count, because it comes from another node
+ * @param exempt tests whether a request is exempt from the quota because it comes from another node
  * @param <Q> the request's type
  */
 public record ApiQuota<Q extends WireMessage>(QuotaClass kind, Predicate<Q> exempt) {

@@ -17,9 +17,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a row of an {@code ApiTable}. By default, all stable versions are supported, the first shard handles the
- * request, it counts towards the request time quota, and a failed request closes the connection. Permissions have no
- * default: a row names them, or says that it {@link #needsNoPermission}.
+ * A builder that registers one API in an {@code ApiTable}. By default, all stable versions are supported, the first
+ * shard handles the requests, requests count towards the request time quota, and a failed request closes the
+ * connection. Authorization has no default: the caller must either declare the required permissions or call
+ * {@link #needsNoPermission}.
  *
  * @param <Q> the request's type
  */

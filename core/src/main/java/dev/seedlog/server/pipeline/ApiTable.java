@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The APIs of a listener, with one row each. ApiVersions responses, routing between shards, and authorization are
- * derived from the rows.
+ * The registry of APIs that a listener serves, with one row (a definition and a handler) per API. ApiVersions
+ * responses, routing between shards and authorization are all derived from this table.
  */
 public final class ApiTable {
 

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects requests without a required permission. {@link AccessStage} checks permissions on single resources later,
- * because such requests may succeed in part.
+ * Rejects a request if the client is missing a permission that the entire request needs. {@link AccessStage} later
+ * checks per-resource permissions, where a denial fails only part of the request.
  */
 public final class AuthorizationStage implements RequestStage {
 

@@ -13,7 +13,10 @@ import dev.seedlog.wire.message.RequestHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A produce request for one partition, whose records were dropped because the heap cannot hold them. */
+/**
+ * A single-partition produce request whose records were discarded on arrival because they would not fit in the heap.
+ * Keeps just enough of the request to return an error.
+ */
 record DroppedProduce(RequestHeader header, String topic, Uuid topicId, int partition) {
     private static final short FIRST_FLEXIBLE_VERSION = 9;
     private static final short FIRST_VERSION_WITH_TOPIC_ID = 13;

@@ -1,6 +1,6 @@
 package dev.seedlog.server.pipeline;
 
-/** A request that cannot get a response, so the connection is closed. */
+/** Thrown for an invalid request to which no response can be sent. The connection is closed instead. */
 final class InvalidRequestException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

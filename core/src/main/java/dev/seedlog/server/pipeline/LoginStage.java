@@ -3,7 +3,9 @@ package dev.seedlog.server.pipeline;
 import dev.seedlog.request.RequestOrigin;
 import dev.seedlog.wire.Api;
 
-/** Rejects requests before the login and after the end of its session, except ApiVersions and those of SASL. */
+/**
+ * Allows only ApiVersions and SASL requests on a connection that has not authenticated or whose session has expired.
+ */
 final class LoginStage {
 
     private LoginStage() {

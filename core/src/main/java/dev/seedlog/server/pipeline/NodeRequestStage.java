@@ -9,8 +9,9 @@ import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes the connections of other nodes, which may use the reserve of the memory budget. A node has sent a request
- * that needs CLUSTER_ACTION, so this stage must follow the {@link AuthorizationStage}.
+ * Identifies connections from other cluster nodes, which are allowed to use the memory budget's reserve. A connection
+ * counts as a node once it sends a request that requires CLUSTER_ACTION, so this stage must run after
+ * {@link AuthorizationStage}.
  */
 public final class NodeRequestStage implements RequestStage {
 

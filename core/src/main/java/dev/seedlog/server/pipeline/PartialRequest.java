@@ -8,7 +8,7 @@ import dev.seedlog.wire.WireMessage;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Handles a part of a request, whose response is completed afterwards. */
+/** Passes part of a request to a handler, and lets the caller amend the handler's response before it is sent. */
 public final class PartialRequest {
 
     private PartialRequest() {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that is split over shards.
+ * The result of splitting a request across shards: the sub-request for each shard.
  *
  * @param <Q> the request's type
  */

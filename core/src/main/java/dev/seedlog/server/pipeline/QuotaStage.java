@@ -16,11 +16,12 @@ import dev.seedlog.wire.message.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges requests to the client's quotas. Above a quota, the response has a throttle time, for which the connection is
- * muted (KIP-219). Requests of clients without quotas pass directly.
+ * Enforces client quotas. When a client exceeds a quota, the response carries a throttle time and the connection is
+ * muted for that long (KIP-219). Requests from clients without quotas pass straight through.
  *
- * <p>Muting does not stop a client that opens new connections. So under a large debt, a fetch gets no records, as in
- * Kafka, and a produce request waits. An error would let the requests behind it overtake it.
+ * <p>Muting does not stop a client that keeps opening new connections. When a client is far over its quota, its fetches
+ * therefore return no records, as in Kafka, and its produce requests are delayed. Produce requests are not rejected,
+ * because later requests could then overtake the rejected request.
  */
 public final class QuotaStage implements RequestStage {
 

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 /**
  * A received request before decoding. Every header starts with the API key, the version and the correlation id.
  *
- * @param buffer valid during the turn, or while the request is handled
+ * @param buffer valid during the current event loop iteration, or while the request is handled
  */
 record RequestFrame(DirectBuffer buffer, int offset, int lengthBytes) {
 

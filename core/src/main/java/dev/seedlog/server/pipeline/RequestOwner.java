@@ -3,14 +3,14 @@ package dev.seedlog.server.pipeline;
 import dev.seedlog.wire.WireMessage;
 
 /**
- * The shards that handle the requests of an API.
+ * Specifies which shard or shards handle an API's requests.
  *
  * @param <Q> the request's type
  */
 public sealed interface RequestOwner<Q extends WireMessage> {
 
     /**
-     * The shard of the client's connection.
+     * Requests are handled by the shard that owns the client's connection.
      *
      * @param <Q> the request's type
      */
@@ -18,7 +18,7 @@ public sealed interface RequestOwner<Q extends WireMessage> {
     }
 
     /**
-     * The first shard, which has the controller and gets metadata first.
+     * Requests are handled by the first shard, which runs the controller and is the first to receive metadata updates.
      *
      * @param isForwarded whether a broker passes requests on to the active controller
      * @param <Q> the request's type
@@ -27,7 +27,7 @@ public sealed interface RequestOwner<Q extends WireMessage> {
     }
 
     /**
-     * One shard, depending on the request.
+     * Each request is handled by one shard, chosen from the request's content.
      *
      * @param <Q> the request's type
      */
@@ -35,7 +35,7 @@ public sealed interface RequestOwner<Q extends WireMessage> {
     }
 
     /**
-     * Several shards, each for its part.
+     * Requests are split across shards, and each shard handles its own part.
      *
      * @param <Q> the request's type
      */
@@ -43,7 +43,7 @@ public sealed interface RequestOwner<Q extends WireMessage> {
     }
 
     /**
-     * Finds the shard of a request.
+     * Chooses the shard that should handle a request.
      *
      * @param <Q> the request's type
      */

@@ -19,18 +19,18 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a request from its frame to the handler of its API: it reads the header ({@link RequestFrame}), checks the
- * connection's state ({@link LoginStage}) and decodes the body. The later stages are composed once for each row of the
- * table: {@link QuotaStage}, {@link AuthorizationStage}, the routing to the owning shard, the handler.
+ * Decodes request frames and dispatches them to their API handlers. The pipeline reads the header
+ * ({@link RequestFrame}), checks that the connection is authenticated ({@link LoginStage}) and decodes the body. The
+ * request then passes through a chain that is built once per API: {@link QuotaStage}, {@link AuthorizationStage},
+ * routing to the owning shard, and finally the handler.
  *
- * <p>A malformed request ends the connection, as in Kafka: an unknown API, a version that is not served, a body
- * that does not match its header. Bytes between the end of a request and the end of its frame are ignored. The
- * exception is ApiVersions, which a newer client may ask in a version that we do not know; it gets a response in
- * version 0 with what we serve (KIP-511).
+ * <p>As in Kafka, the connection is closed if a request has an unknown API key, an unsupported version or a malformed
+ * body. The exception is an unsupported version of ApiVersions, which a newer client may send: it gets a version 0
+ * response listing the supported ApiVersions range (KIP-511). Trailing bytes after the request body are ignored.
  */
 public final class RequestPipeline {
 
-    /** A request is handled in one turn, and each element of its arrays takes a few microseconds. */
+    /** A request is handled in one event loop iteration, and each element of its arrays takes a few microseconds. */
     private static final int MAX_ELEMENTS = 250_000;
 
     private final ApiTable apis;

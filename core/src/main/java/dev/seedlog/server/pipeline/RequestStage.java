@@ -4,7 +4,7 @@ import dev.seedlog.request.RequestHandler;
 import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
-/** A stage that decoded requests pass before their handler. */
+/** A processing step, such as authorization, that runs between decoding a request and calling its handler. */
 public interface RequestStage {
 
     /** Stands for a stage that a listener does not need. */

@@ -4,7 +4,10 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.metadata.InternalTopics;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the shard that owns a partition or group. If it does not exist, this shard returns the error. */
+/**
+ * Finds the shard that owns a partition or coordinator. If the owner cannot be determined, for example for an unknown
+ * topic id, the result is the current shard, whose handler then returns the error.
+ */
 public interface ShardOwnership {
 
     /** The number of this shard. */

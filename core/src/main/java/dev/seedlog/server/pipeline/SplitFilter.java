@@ -13,8 +13,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Filters the requests of an API that has a {@link Splitter}: it splits them into an allowed and a denied part, as if
- * another shard owned the denied resources.
+ * Implements per-resource authorization by reusing an API's {@link Splitter}. The request is split into an allowed part
+ * and a denied part, as if the denied resources belonged to another shard.
  *
  * @param <Q> the request's type
  * @param <A> the response's type
@@ -54,7 +54,7 @@ final class SplitFilter<Q extends WireMessage, A extends WireMessage> implements
         }
     }
 
-    /** Assigns each resource to one of the parts. */
+    /** Maps each resource to the allowed or the denied part, in place of a shard number. */
     private final class Access implements ShardOwnership {
         private final ClientAccess client;
 

@@ -25,9 +25,9 @@ public interface Splitter<Q extends WireMessage, A extends WireMessage> {
     A join(Q request, Parts<Q> parts, List<@Nullable A> responses);
 
     /**
-     * Replaces received bytes in a part by lent ones, before it is sent to another shard.
+     * Retains the receive buffers that a sub-request refers to, before the sub-request is sent to another shard.
      *
-     * @param lender lends bytes of the request
+     * @param lender retains a slice of the request and returns the slice to use instead
      */
     default Q lend(Q part, UnaryOperator<BufferSlice> lender) {
         return part;

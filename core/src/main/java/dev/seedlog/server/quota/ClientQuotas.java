@@ -3,7 +3,7 @@ package dev.seedlog.server.quota;
 import dev.seedlog.request.RequestContext;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the quotas of clients. */
+/** Looks up the quotas that apply to a client. */
 @FunctionalInterface
 public interface ClientQuotas {
 

@@ -2,7 +2,7 @@ package dev.seedlog.server.quota;
 
 import dev.seedlog.request.RequestContext;
 
-/** A client with quotas. */
+/** Records usage and computes throttle times for a client that has at least one quota. */
 public interface LimitedClient {
 
     /**

@@ -5,8 +5,8 @@ import dev.seedlog.base.config.BrokerConfigKeys;
 import dev.seedlog.base.config.Config;
 
 /**
- * The time over which clients accumulate unused quota. Kafka measures usage in such windows, with the same effect:
- * a client may use at once what the completed windows allow.
+ * The period over which a client can accumulate unused quota for a burst. This has the same effect as Kafka's
+ * measurement windows: a client may consume the allowance of all completed windows in a single burst.
  *
  * @param count the number of windows, including the current one
  * @param lengthNanos the length of a window

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The client quotas of a shard (KIP-13, KIP-124, KIP-219). The result of a lookup stays with the connection until the
- * quotas change. Shards report their usage to each other several times a second.
+ * Tracks client quotas and their usage on a shard (KIP-13, KIP-124, KIP-219). Each connection caches its quota lookup
+ * until the quotas change. Shards report their usage to each other several times per second.
  */
 public final class ShardQuotas implements ClientQuotas {
 
@@ -155,7 +155,7 @@ public final class ShardQuotas implements ClientQuotas {
         }
     }
 
-    /** The quotas of a connection. */
+    /** The cached quotas for one connection. */
     private final class Lookup implements LimitedClient, QuotaLookup {
         private final long madeIn = generation;
         private final ClientInfo client;

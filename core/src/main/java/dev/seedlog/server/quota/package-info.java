@@ -1,9 +1,9 @@
 /**
- * Quotas on what clients use (KIP-13, KIP-124): bytes and the time of requests.
+ * Client quotas on network bandwidth and request processing time (KIP-13, KIP-124).
  *
- * <p>{@code QuotaStage} asks {@code ShardQuotas} for the quotas of a client, and charges each request. A client above
- * its quota gets its response at once, with a throttle time for which its connection is not read (KIP-219). A quota
- * holds for the node, because shards report their usage to each other.
+ * <p>{@code QuotaStage} looks up a client's quotas in {@code ShardQuotas} and records the usage of each request. A
+ * client that exceeds its quota gets its response immediately, along with a throttle time during which its connection
+ * is muted (KIP-219). Shards report their usage to each other, so each quota is enforced node-wide.
  */
 @NullMarked
 package dev.seedlog.server.quota;

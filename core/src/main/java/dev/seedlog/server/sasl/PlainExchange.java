@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A login with PLAIN: one message with the name and the password (RFC 4616). */
+/** SASL/PLAIN authentication, in which the client sends its user name and password in one message (RFC 4616). */
 final class PlainExchange implements SaslExchange {
 
     private static final int FIELDS = 3;
@@ -16,7 +16,7 @@ final class PlainExchange implements SaslExchange {
     private @Nullable String user;
 
     /**
-     * Starts a login.
+     * Starts an authentication exchange.
      *
      * @param users the passwords by user name
      */

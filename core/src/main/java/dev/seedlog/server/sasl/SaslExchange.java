@@ -3,7 +3,7 @@ package dev.seedlog.server.sasl;
 import dev.seedlog.wire.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** The server's side of one login with one mechanism. */
+/** The server side of one SASL authentication attempt, using a single mechanism. */
 public interface SaslExchange {
 
     /** The expiration of an identity that does not expire. */
@@ -13,14 +13,14 @@ public interface SaslExchange {
      * Handles the client's next message.
      *
      * @return the response, perhaps empty
-     * @throws SaslException if the login has failed
+     * @throws SaslException if authentication has failed
      */
     byte[] respondTo(byte[] message) throws SaslException;
 
-    /** The name of the user after a successful login; null before. */
+    /** The authenticated user's name, or null until authentication succeeds. */
     @Nullable String user();
 
-    /** The id of the user's delegation token with which the client has logged in. */
+    /** The id of the delegation token that the client authenticated with, if any. */
     default @Nullable String delegationTokenId() {
         return null;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A listener whose clients log in with SASL. */
+/** Holds a listener's SASL configuration and creates the authentication exchanges for its clients. */
 public final class SaslListener {
 
     private final ShardEnv env;
@@ -29,7 +29,7 @@ public final class SaslListener {
         this.tokens = config.tokens() == null ? null : new TokenVerifier(env, config.tokens());
     }
 
-    /** Uses another configuration for all further logins, also on connections that are open. */
+    /** Applies a new configuration to all future authentications, including on existing connections. */
     void configure(SaslConfig next) {
         if (!Objects.equals(next.tokens(), config.tokens())) {
             if (tokens != null) {
@@ -60,7 +60,7 @@ public final class SaslListener {
         return credentials.validToken(tokenId) != null;
     }
 
-    /** Starts a login with one of the mechanisms of the listener. */
+    /** Starts an authentication exchange with one of the listener's mechanisms. */
     public SaslExchange start(SaslMechanism mechanism) {
         return switch (mechanism) {
             case PLAIN -> new PlainExchange(config.users());

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The listeners of a node whose clients log in with SASL, as one shard uses them. */
+/** One shard's view of the node's SASL-enabled listeners. */
 public final class SaslListeners {
 
     /** No listener has SASL. */
@@ -44,12 +44,12 @@ public final class SaslListeners {
         return new SaslListeners(byName);
     }
 
-    /** Uses another configuration of the same listeners for all further logins. */
+    /** Applies a new configuration for the same listeners to all future authentications. */
     public void configure(NodeSaslConfig next) {
         byName.forEach((name, listener) -> listener.configure(requireNonNull(next.listener(name))));
     }
 
-    /** The listener with this name; null if its clients do not log in. */
+    /** The listener with this name; null if it does not use SASL. */
     public @Nullable SaslListener find(String listenerName) {
         return byName.get(listenerName);
     }

@@ -53,9 +53,9 @@ final class ScramCredentials {
     }
 
     /**
-     * The stored values from which a password can be checked, but not computed.
+     * A stored SCRAM credential, which can verify a password but does not reveal it.
      *
-     * @param user the user; null if the values only look like a credential
+     * @param user the user, or null for a fake credential that conceals an unknown user or token
      * @param expiresAtMillis the wall-clock time at which it expires, or {@link SaslExchange#NEVER}
      */
     record Credential(@Nullable String user, long expiresAtMillis, byte[] salt, int iterations, byte[] storedKey,

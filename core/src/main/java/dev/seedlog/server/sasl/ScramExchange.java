@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login with SCRAM (RFC 5802): the client names itself, gets the salt of its password, and proves that it knows it.
- * With the extension {@code tokenauth=true}, the name is the id of a delegation token and the password its HMAC
- * (KIP-48).
- * Unknown users get a salt as well and fail in the end, so a client cannot find out which users exist.
+ * SCRAM authentication (RFC 5802). The client sends its user name, receives the salt, and then proves that it knows the
+ * password. With the {@code tokenauth=true} extension, the user name is a delegation token id and the password is the
+ * token's HMAC (KIP-48). Unknown users also receive a salt and fail only at the last step, so a client cannot discover
+ * which users exist.
  */
 final class ScramExchange implements SaslExchange {
 
@@ -31,7 +31,7 @@ final class ScramExchange implements SaslExchange {
     private String firstMessages;
 
     /**
-     * Starts a login.
+     * Starts an authentication exchange.
      *
      * @param serverNonce an unpredictable random text
      */

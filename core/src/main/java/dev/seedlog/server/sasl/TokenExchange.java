@@ -9,8 +9,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login with OAUTHBEARER: one message with a token (RFC 7628). After an invalid one, the client gets the error and
- * sends an empty message before the login fails.
+ * OAUTHBEARER authentication, in which the client sends a bearer token in one message (RFC 7628). If the token is
+ * invalid, the server returns an error, the client acknowledges it with an empty message, and authentication then
+ * fails.
  */
 final class TokenExchange implements SaslExchange {
 

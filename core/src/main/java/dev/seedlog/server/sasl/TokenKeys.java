@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The public keys that verify tokens, from {@code sasl.oauthbearer.jwks.endpoint.url} (RFC 7517). They are read again
- * from time to time, and when a token names an unknown key. Old keys stay in use while the address cannot be read.
+ * Caches the public keys for verifying OAuth tokens, fetched from {@code sasl.oauthbearer.jwks.endpoint.url} (RFC
+ * 7517). The keys are refreshed periodically, and when a token refers to an unknown key. The cached keys remain in use
+ * while the endpoint is unavailable.
  */
 final class TokenKeys implements VerificationKeyResolver, DocumentHandler {
 

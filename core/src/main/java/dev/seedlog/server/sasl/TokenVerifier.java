@@ -16,7 +16,7 @@ import org.jose4j.jwt.consumer.ErrorCodes;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 
-/** Verifies signed tokens (RFC 7519): signature, issuer, audience and times. */
+/** Verifies the signature, issuer, audience and validity period of JSON Web Tokens (RFC 7519). */
 final class TokenVerifier {
 
     /** Signatures with public keys. Others, and none at all, are rejected. */
@@ -56,7 +56,7 @@ final class TokenVerifier {
         return keys.areKnown();
     }
 
-    /** Stops reading the keys. Logins that have begun still use the known ones. */
+    /** Stops refreshing the keys. Authentications already in progress continue to use the cached keys. */
     void close() {
         keys.close();
     }

@@ -1,8 +1,7 @@
 /**
- * The server side of SASL: how the clients of a listener prove their identity. {@link
- * dev.seedlog.server.sasl.SaslListeners} has the settings of each listener, a {@link
- * dev.seedlog.server.sasl.SaslExchange} the messages of one login. The connection, which delays and reports failures,
- * is in {@code server.connection}.
+ * Server-side SASL authentication. {@link dev.seedlog.server.sasl.SaslListeners} holds each listener's settings, and a
+ * {@link dev.seedlog.server.sasl.SaslExchange} processes the messages of one authentication attempt. The code that
+ * delays and reports failed attempts is in {@code server.connection}.
  */
 @NullMarked
 package dev.seedlog.server.sasl;

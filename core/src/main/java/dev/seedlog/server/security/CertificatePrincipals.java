@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The principals of clients that authenticate themselves with a certificate instead of SASL. */
+/** Determines the principal of a client that authenticates with a TLS certificate instead of SASL. */
 public final class CertificatePrincipals {
 
     /** No listener has TLS. */

@@ -11,7 +11,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.request.grant.Authorizer;
 import org.jspecify.annotations.Nullable;
 
-/** The permissions of the client of a request. */
+/** Performs authorization checks for the client that sent a request. */
 public final class ClientAccess {
 
     private final Authorizer authorizer;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The operations that a client may perform, by an unchanging list of ACLs. Decisions are kept. */
+/** Computes and caches the operations that one client may perform under a fixed snapshot of the ACLs. */
 final class ClientPermissions {
 
     private static final String ANY_PRINCIPAL = "User:*";
@@ -76,7 +76,7 @@ final class ClientPermissions {
         own.forEach(index -> index.forEachOf(type.code(), name, ofResource -> ofResource.forEach(visitor)));
     }
 
-    /** The sums of the ACLs that apply to a resource. */
+    /** Accumulates the allowed and denied operations from the ACLs that match a resource. */
     private static final class Matches {
         private boolean hasAcl;
         private int allowed;

@@ -3,7 +3,10 @@ package dev.seedlog.server.security;
 import dev.seedlog.request.memory.MemoryAccount;
 import dev.seedlog.request.memory.MemoryBudget;
 
-/** Charges the decisions that an authorizer keeps. All are dropped when they take too much, or when memory is short. */
+/**
+ * Accounts for the memory used by an authorizer's result cache. The entire cache is cleared when it grows too large or
+ * the shard runs low on memory.
+ */
 final class DecisionMemory implements MemoryAccount.Owner {
 
     /** The estimated memory of a decision or of a client, without its name. */

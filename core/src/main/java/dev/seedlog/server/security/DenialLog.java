@@ -11,7 +11,7 @@ import dev.seedlog.request.RequestContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs denied operations, the same one at most once a minute. */
+/** Logs denied operations. Identical denials are logged at most once per minute. */
 final class DenialLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(DenialLog.class);

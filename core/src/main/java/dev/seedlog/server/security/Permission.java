@@ -7,11 +7,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A permission that the client of a request needs.
+ * A permission that a request requires.
  *
- * @param resourceName returns the name of the resource, or null if the request does not need this permission; null
- *     itself if the request can have several resources, which are checked one by one
- * @param nodesExempt whether the nodes of the cluster do not need it: clients with CLUSTER_ACTION
+ * @param resourceName a function that returns the resource name, or returns null if the request does not need this
+ *     permission. The function itself is null if the request can contain several resources, which are authorized
+ *     individually.
+ * @param nodesExempt whether cluster nodes, meaning clients with CLUSTER_ACTION, are exempt
  * @param <Q> the request's type
  */
 public record Permission<Q>(AclOperation operation, ResourceType resourceType,

@@ -12,10 +12,10 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the name of a principal from the distinguished name of its certificate, by the rules of {@code
- * ssl.principal.mapping.rules} (KIP-371). The first rule that matches the whole name applies. A rule is {@code
- * DEFAULT}, which keeps the name, or {@code RULE:PATTERN/REPLACEMENT/} with an {@code L} or {@code U} for lower or
- * upper case after it.
+ * Maps a certificate's distinguished name to a principal name, using {@code ssl.principal.mapping.rules} (KIP-371). The
+ * first rule that matches the entire name applies. A rule is either {@code DEFAULT}, which keeps the name, or
+ * {@code RULE:PATTERN/REPLACEMENT/}, optionally followed by {@code L} or {@code U} to convert the result to lower or
+ * upper case.
  */
 public final class SslPrincipalMapper {
 
@@ -71,7 +71,7 @@ public final class SslPrincipalMapper {
         return null;
     }
 
-    /** A rule; without a pattern it keeps every name. */
+    /** One mapping rule. A rule without a pattern is DEFAULT, which leaves every name unchanged. */
     private record Rule(@Nullable Pattern pattern, @Nullable String replacement, String letterCase) {
 
         @Nullable String apply(String name) {

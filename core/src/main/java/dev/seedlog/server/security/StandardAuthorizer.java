@@ -19,11 +19,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides by the ACLs in the metadata, with the rules of Kafka's StandardAuthorizer: a matching DENY has precedence;
- * without a matching ALLOW an operation is denied. Super users may do everything.
+ * Authorizes operations against the ACLs in the cluster metadata, following the rules of Kafka's StandardAuthorizer. A
+ * matching DENY takes precedence, and an operation without a matching ALLOW is denied. Super users may do anything.
  *
- * <p>Decisions are kept for each client until an ACL changes, or until they take too much memory. So a request
- * usually costs two lookups.
+ * <p>Results are cached per client until an ACL changes or the cache uses too much memory, so authorizing a request
+ * usually takes two map lookups.
  */
 public final class StandardAuthorizer implements Authorizer {
 
@@ -35,7 +35,7 @@ public final class StandardAuthorizer implements Authorizer {
     private final DecisionMemory memory;
     private AclsImage acls = AclsImage.EMPTY;
 
-    /** The part of a client that ACLs depend on. */
+    /** The cache key for a client: the attributes that ACLs can match. */
     private record Identity(Principal principal, String host) {
     }
 

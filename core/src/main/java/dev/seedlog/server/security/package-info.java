@@ -1,6 +1,6 @@
 /**
- * Access control lists. Begin with {@link dev.seedlog.server.security.StandardAuthorizer}, which has the rules of
- * Kafka's class of this name.
+ * ACL-based authorization. Start reading at {@link dev.seedlog.server.security.StandardAuthorizer}, which follows the
+ * same rules as the Kafka class of that name.
  */
 @NullMarked
 package dev.seedlog.server.security;

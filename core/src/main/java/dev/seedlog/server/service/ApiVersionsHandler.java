@@ -18,13 +18,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles ApiVersions, versions 0 to 5. The response has the supported APIs and the features of the cluster (KIP-584).
- * Version 3 has the client's name (KIP-511). Features whose lowest level is 0 are only returned since version 4,
- * because older clients reject them. Version 5 can name the cluster and the broker that the client expects at this
- * address. If either differs, the client must bootstrap again (KIP-1242).
+ * Handles ApiVersions, versions 0 to 5. The response lists the supported APIs and the cluster's features (KIP-584).
+ * Version 3 adds the client software name (KIP-511). Features with a minimum level of 0 are returned only from version
+ * 4, because older clients reject them. In version 5, the client can state which cluster and broker it expects at this
+ * address; on a mismatch, the client must bootstrap again (KIP-1242).
  *
- * <p>Produce is listed from version 0 on although version 3 is the first supported one, because librdkafka requires
- * that.
+ * <p>Produce is advertised from version 0 because librdkafka requires it, although the lowest supported version is 3.
  */
 public final class ApiVersionsHandler {
 

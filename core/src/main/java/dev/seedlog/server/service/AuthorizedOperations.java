@@ -1,8 +1,8 @@
 package dev.seedlog.server.service;
 
 /**
- * The authorized operations in responses: a bit set with Kafka's AclOperation codes. Without an authorizer, all
- * operations are set.
+ * Builds the authorized operations field of a response, which is a bit set of Kafka's AclOperation codes. Without an
+ * authorizer, all operations are set.
  */
 public final class AuthorizedOperations {
 

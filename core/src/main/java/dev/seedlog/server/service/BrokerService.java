@@ -7,8 +7,8 @@ import dev.seedlog.server.pipeline.ApiTable;
 import java.util.List;
 
 /**
- * The APIs of one subject on a shard of a broker, with the state behind them. A service is created after the logs are
- * recovered, and before the shard leads any partition. All methods run on that shard.
+ * A set of related APIs and their state on one broker shard, such as the group APIs and their coordinators. A service
+ * is created after log recovery and before the shard leads any partition. All methods run on that shard.
  */
 public interface BrokerService {
 

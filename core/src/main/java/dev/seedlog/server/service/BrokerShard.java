@@ -25,7 +25,7 @@ import dev.seedlog.wire.extension.StoreStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A shard of a broker, as its {@link BrokerService}s see it. */
+/** The facilities that a broker shard provides to its {@link BrokerService}s. */
 public interface BrokerShard {
 
     /** The clock, timers, randomness and disk of this shard. */
@@ -40,10 +40,10 @@ public interface BrokerShard {
     /** The replicas of this shard. Handlers of clients' requests use {@link #partitions} instead. */
     Replicas replicas();
 
-    /** The shard's part of the broker's set-aside bytes. */
+    /** This shard's portion of the broker's quarantined data, in bytes. */
     long setAsideBytes();
 
-    /** The addresses of other nodes at which this shard cannot log in, each with the reason. */
+    /** The addresses of other nodes to which this shard cannot authenticate, each with the reason. */
     Map<String, String> rejectedLogins();
 
     /** The state of the object store, and of the tiered partitions of this shard. */
@@ -55,7 +55,7 @@ public interface BrokerShard {
     /** The compression codecs of this shard. */
     Codecs codecs();
 
-    /** Limits the work of a turn. */
+    /** Limits the work done in one event loop iteration. */
     TurnBudget turnBudget();
 
     /** Maps partitions to shards. */
@@ -83,10 +83,10 @@ public interface BrokerShard {
     RequestFailures failures();
 
     /**
-     * Runs a machine on each partition of an internal topic that this shard leads.
+     * Runs a state machine on each partition of an internal topic that this shard leads.
      *
-     * @param budget the limit from {@link #stateBudget} in which the machines count their state
-     * @param machines creates an empty machine
+     * @param budget the limit from {@link #stateBudget} that the coordinators' state counts against
+     * @param machines creates an empty state machine
      */
     <T, M extends CoordinatorMachine<T>> CoordinatorRuntime<T, M> startCoordinators(
             String topic, UserBudget budget, Supplier<M> machines, RecordCodec<T> codec, CoordinatorLogSettings logs);

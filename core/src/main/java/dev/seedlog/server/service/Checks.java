@@ -8,7 +8,7 @@ import dev.seedlog.server.security.Permission;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that several APIs have in common, and the authorized operations in responses. */
+/** Authorization checks shared by several APIs, including the filtering of authorized operations in responses. */
 public final class Checks {
 
     /** The client has not requested the authorized operations. */

@@ -3,7 +3,7 @@ package dev.seedlog.server.service;
 import dev.seedlog.metadata.MetadataImage;
 
 /**
- * The identity of the cluster in responses.
+ * The cluster id and node id that this node reports in responses.
  *
  * @param clusterId the cluster id
  * @param nodeId this node

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The brokers with their addresses on the client's listener. */
+/** Looks up brokers and their advertised addresses for the listener that a client is connected to. */
 public final class ClusterNodes {
 
     private ClusterNodes() {
@@ -63,8 +63,8 @@ public final class ClusterNodes {
     }
 
     /**
-     * The replicas that are not available to a client: the broker is fenced or lacks the client's listener, or the log
-     * directory is offline. A broker in controlled shutdown still serves its replicas.
+     * The replicas that are not available to a client: the broker is fenced or does not have the client's listener, or
+     * the log directory is offline. A broker in controlled shutdown still serves its replicas.
      */
     public static IntList offlineReplicas(MetadataImage image, String listener, PartitionImage partition) {
         ReplicaAssignment assignment = partition.assignment();

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits requests with several groups or transactional ids over the shards of their coordinators. The response has one
- * result for each, in the order of the request.
+ * Splits a request that lists several groups or transactional ids across the shards that run their coordinators. The
+ * merged response has one result per group or transactional id, in request order.
  *
  * @param <Q> the request's type
  * @param <K> the type of a group or transactional id in the request

@@ -17,13 +17,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes denied items from requests, and adds their errors to the response, after the results of the others.
+ * Removes unauthorized items, such as topics, from a request. Errors for the removed items are appended to the
+ * response, after the results for the authorized items.
  *
  * @param items the items in a request, such as topics
- * @param withItems replaces them
+ * @param withItems returns a copy of a request with the given items
  * @param check returns the error of an item; NONE if it is allowed
  * @param results the results in a response, one for each item
- * @param withResults replaces them
+ * @param withResults returns a copy of a response with the given results
  * @param <Q> the request's type
  * @param <I> an item's type
  * @param <A> the response's type
@@ -34,7 +35,7 @@ public record ItemFilter<Q extends WireMessage, I, A extends WireMessage, R>(
         Function<A, List<R>> results, BiFunction<A, List<R>, A> withResults) implements AccessFilter<Q> {
 
     /**
-     * Checks an item.
+     * Authorizes one item in a request.
      *
      * @param <Q> the request's type
      * @param <I> the item's type

@@ -11,8 +11,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current leaders in error responses (KIP-951), so that clients need not request metadata first. They are from this
- * broker's metadata. The client compares the leader epoch with the one that it knows.
+ * Collects the current leaders to include in error responses (KIP-951), which saves clients a metadata request. The
+ * hints come from this broker's metadata, so the client compares a hint's leader epoch with the epoch that it already
+ * knows.
  */
 public final class LeaderHints {
 

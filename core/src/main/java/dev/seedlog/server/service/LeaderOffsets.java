@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Asks the leaders of partitions for an offset, with one ListOffsets request for each broker. */
+/** Fetches offsets from partition leaders, sending one ListOffsets request per broker. */
 public final class LeaderOffsets {
 
     /** The timestamp that stands for the high watermark. */
@@ -34,7 +34,7 @@ public final class LeaderOffsets {
     private final MetadataView metadata;
     private final BrokerRequests brokers;
 
-    /** The result for a partition. The offset is -1 with an error, and if no record has the timestamp. */
+    /** The result for a partition. The offset is -1 if the lookup failed or no record matches the timestamp. */
     public record Found(long offset, ErrorCode error) {
     }
 

@@ -6,7 +6,7 @@ import dev.seedlog.request.RequestContext;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.Function;
 
-/** Sends the result of a machine's command as the response. */
+/** Sends the result of a state machine command to the client as the response. */
 public final class MachineReplies {
 
     private MachineReplies() {

@@ -5,7 +5,10 @@ import dev.seedlog.wire.Api;
 import dev.seedlog.wire.WireMessage;
 import java.util.function.Consumer;
 
-/** Handles a request to the first shard as a part of another request, with the permissions of that request's client. */
+/**
+ * Lets a handler issue an internal request to the first shard while serving a client request. The internal request runs
+ * with that client's permissions.
+ */
 @FunctionalInterface
 public interface NestedRequests {
 

@@ -9,7 +9,7 @@ import dev.seedlog.server.security.ClientAccess;
 import dev.seedlog.wire.WireMessage;
 
 /**
- * Removes from a response what the client may not know.
+ * Removes information that the client is not authorized to see from a response.
  *
  * @param <Q> the request's type
  * @param <A> the response's type

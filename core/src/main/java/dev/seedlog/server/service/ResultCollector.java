@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Collects the results of several coordinators in the order of the request. They are passed on once, when all have
- * arrived and {@link #allAsked} was called.
+ * Collects results from several coordinators in request order. The completion callback runs once, after
+ * {@link #allAsked} has been called and all results have arrived.
  *
  * @param <A> the type of a result
  */

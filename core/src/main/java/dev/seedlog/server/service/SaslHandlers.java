@@ -12,9 +12,9 @@ import dev.seedlog.wire.message.SaslHandshakeRequest;
 import dev.seedlog.wire.message.SaslHandshakeResponse;
 
 /**
- * Handles SaslHandshake 0 to 1 and SaslAuthenticate 0 to 2. Every listener has these APIs, as in Kafka; without SASL
- * they fail with ILLEGAL_SASL_STATE. After version 0 of SaslHandshake, the client's messages have no request headers.
- * SaslAuthenticate 1 adds the lifetime of the session (KIP-368).
+ * Handles SaslHandshake, versions 0 and 1, and SaslAuthenticate, versions 0 to 2. As in Kafka, every listener serves
+ * these APIs, and a listener without SASL returns ILLEGAL_SASL_STATE. A client that uses SaslHandshake version 0 sends
+ * its SASL messages without request headers. SaslAuthenticate version 1 adds the session lifetime (KIP-368).
  */
 public final class SaslHandlers {
 

@@ -6,7 +6,7 @@ import dev.seedlog.metadata.SupportedFeatures;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** The checks that the requests of a share group's members have in common. */
+/** Validation shared by all requests from share group members. */
 public final class ShareRequests {
 
     /** The length of a UUID with hyphens. */

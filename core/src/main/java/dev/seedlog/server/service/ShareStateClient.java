@@ -29,9 +29,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the share coordinators, for the group coordinators and the partition leaders of a shard. The calls of a turn
- * share one request for each API, broker and group. A call follows its coordinator through failovers until a deadline.
- * The first call creates {@code __share_group_state}.
+ * Sends requests to share coordinators on behalf of a shard's group coordinators and partition leaders. Calls made in
+ * the same event loop iteration are batched by API, broker and group. Each call is retried across coordinator failovers
+ * until its deadline. The first call creates {@code __share_group_state}.
  */
 public final class ShareStateClient {
 
@@ -44,7 +44,7 @@ public final class ShareStateClient {
     private static final long REQUEST_TIMEOUT_MS = 8_000;
     private static final long MIN_BACKOFF_NANOS = Nanos.ofMillis(50);
     private static final long MAX_BACKOFF_NANOS = Nanos.ofSeconds(1);
-    /** The number of partitions and batches after which another request begins. */
+    /** The number of partitions and state batches at which a new request is started. */
     private static final int MAX_REQUEST_ELEMENTS = 1_000;
     private static final int NO_BROKER = -1;
     private static final Rejection NOT_AVAILABLE = Rejection.of(ErrorCode.COORDINATOR_NOT_AVAILABLE);
@@ -90,7 +90,7 @@ public final class ShareStateClient {
         }
     }
 
-    /** The calls that can share a request. */
+    /** The batching key: calls with the same API, broker and group can share a request. */
     private record Route(Api api, int brokerId, String groupId) implements Comparable<Route> {
         private static final Comparator<Route> ORDER =
                 Comparator.comparing(Route::api).thenComparingInt(Route::brokerId).thenComparing(Route::groupId);
@@ -108,10 +108,10 @@ public final class ShareStateClient {
     }
 
     /**
-     * Begins a call.
+     * Starts a call.
      *
-     * @param then receives the result in a later turn. After COORDINATOR_NOT_AVAILABLE, the call may have had its
-     *     effect.
+     * @param then receives the result in a later event loop iteration. After COORDINATOR_NOT_AVAILABLE, the call may
+     *     have had its effect.
      */
     public Call call(StateApi<?, ?> api, SharePartitionKey key, ShareState sent, Consumer<StateItem> then) {
         Call call = new Call(api, key, sent, shard.env().clock().nanoTime() + CALL_TIMEOUT_NANOS, then);
@@ -123,9 +123,9 @@ public final class ShareStateClient {
     }
 
     /**
-     * Begins a call for each of several partitions of a group.
+     * Starts a call for each of several partitions of a group.
      *
-     * @param then receives the results when all have arrived; at once if there are no partitions
+     * @param then receives the results when all have arrived; immediately if there are no partitions
      * @return cancels the calls
      */
     public Runnable callAll(StateApi<?, ?> api, String groupId, SortedMap<TopicPartitionId, ShareState> sent,

@@ -1,6 +1,6 @@
 package dev.seedlog.server.service;
 
-/** The transaction protocol of a client, according to the version of its request (KIP-890). */
+/** The transaction protocol variant that a client uses, as implied by its request version (KIP-890). */
 public enum TransactionProtocol {
 
     /** The client adds partitions; the broker verifies them. */

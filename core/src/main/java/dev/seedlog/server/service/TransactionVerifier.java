@@ -41,7 +41,7 @@ public final class TransactionVerifier {
     /** The markers of a transaction are written within about a millisecond, unless a broker is slow or gone. */
     private static final long FIRST_RETRY_NANOS = 1_000_000;
 
-    /** A partition, and the verification that waits for the result. */
+    /** A partition to verify, and the pending verification that receives the result. */
     public record Question(String topic, int partition, TransactionVerification verification) {
     }
 
@@ -99,7 +99,10 @@ public final class TransactionVerifier {
                 || error == ErrorCode.OPERATION_NOT_ATTEMPTED;
     }
 
-    /** A request with its retries, while the previous transaction is being completed. */
+    /**
+     * One verification request, which is retried after retriable errors or while the previous transaction is
+     * completing.
+     */
     private final class Attempts implements Reply<AddPartitionsToTxnResponse> {
         private final String transactionalId;
         private final TransactionProtocol protocol;

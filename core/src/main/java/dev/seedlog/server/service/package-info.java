@@ -1,12 +1,12 @@
 /**
- * The code that {@code server.partition}, {@code server.group}, {@code server.txn} and {@code server.admin} share.
- * Each of them has one {@link dev.seedlog.server.service.BrokerService}, which runs on a
- * {@link dev.seedlog.server.service.BrokerShard}; begin there.
+ * Code shared by {@code server.partition}, {@code server.group}, {@code server.txn} and {@code server.admin}. Each of
+ * those packages provides a {@link dev.seedlog.server.service.BrokerService} that runs on a
+ * {@link dev.seedlog.server.service.BrokerShard}. Start reading with these two interfaces.
  *
- * <p>Splitters divide a request over shards. Filters reject or hide the resources that a client may not access;
- * {@link dev.seedlog.server.service.ItemFilter} does this for most APIs without a splitter.
+ * <p>Splitters divide a request across shards. Filters reject or hide the resources that a client may not access;
+ * {@link dev.seedlog.server.service.ItemFilter} does this for most APIs that have no splitter.
  *
- * <p>ApiVersions and the SASL APIs are here as well, because every listener serves them.
+ * <p>The ApiVersions and SASL handlers are also in this package, because every listener serves them.
  */
 @NullMarked
 package dev.seedlog.server.service;

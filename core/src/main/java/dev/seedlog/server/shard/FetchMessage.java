@@ -5,14 +5,14 @@ import dev.seedlog.replica.fetch.ShardFetchRequest;
 import dev.seedlog.replica.fetch.ShardFetchResult;
 import dev.seedlog.request.Principal;
 
-/** Messages between shards about fetches that involve several of them. */
+/** Messages that shards exchange to serve a fetch whose partitions span several shards. */
 sealed interface FetchMessage extends ShardMessage {
 
     /** Asks a shard to read its partitions. */
     record Request(long id, ShardFetchRequest request) implements FetchMessage {
     }
 
-    /** The result. The receiver releases the records. */
+    /** The records that a shard has read. The receiver must release them. */
     record Result(long id, ShardFetchResult result) implements FetchMessage {
     }
 
@@ -20,7 +20,7 @@ sealed interface FetchMessage extends ShardMessage {
     record Cancel(long id) implements FetchMessage {
     }
 
-    /** Removes the receiver's part of a session that has ended. */
+    /** Tells the receiving shard to discard its part of a fetch session that has ended. */
     record EndPart(int sessionId) implements FetchMessage {
     }
 

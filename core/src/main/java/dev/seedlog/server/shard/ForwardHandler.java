@@ -12,7 +12,8 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles requests that belong to one shard. Those of other shards are forwarded as received.
+ * Routes a request that a single shard must handle. The request is handled locally if this shard owns it; otherwise the
+ * original frame is forwarded to the owning shard.
  *
  * @param <Q> the request's type
  */

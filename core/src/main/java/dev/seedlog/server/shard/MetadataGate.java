@@ -3,8 +3,8 @@ package dev.seedlog.server.shard;
 import java.util.ArrayDeque;
 
 /**
- * Delays responses about new metadata until every shard has applied it. Otherwise a client could use a new topic at a
- * shard that still has an old one of the same name.
+ * Holds responses that may reveal new metadata until every shard has applied that metadata. Otherwise, a client could
+ * send a request for a recreated topic to a shard that still has the old topic of the same name.
  */
 public final class MetadataGate {
 
@@ -47,7 +47,7 @@ public final class MetadataGate {
         return !held.isEmpty();
     }
 
-    /** Runs an action when all shards have applied the current metadata, perhaps at once. */
+    /** Runs an action when all shards have applied the current metadata, which may be immediately. */
     public void pass(Runnable then) {
         held.add(new Held(shown, then));
         passHeld();

@@ -12,7 +12,10 @@ import dev.seedlog.server.pipeline.RequestStage;
 import dev.seedlog.wire.WireMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Delays the responses of APIs that only the first shard handles, because they may contain new metadata. */
+/**
+ * Passes responses through the {@link MetadataGate} for APIs that only the first shard handles, because those responses
+ * may contain metadata that other shards have not applied yet.
+ */
 public final class MetadataGateStage implements RequestStage {
 
     private final MetadataGate gate;

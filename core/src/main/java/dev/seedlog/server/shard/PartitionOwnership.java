@@ -6,7 +6,7 @@ import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.PartitionOwners;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the shard of a partition by topic id or name. */
+/** Finds the shard that owns a partition, given the topic's id or name. */
 public final class PartitionOwnership {
 
     private final PartitionOwners owners;

@@ -11,26 +11,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages between shards about clients' requests. Each request gets one {@link Response} or {@link Disconnect} with
- * its number, unless it was cancelled.
+ * Messages that shards exchange to handle client requests. Unless it is cancelled, each request gets exactly one
+ * {@link Response} or {@link Disconnect} with the same request number.
  */
 sealed interface RequestMessage extends ShardMessage {
 
     /**
-     * A decoded request, or a part of one.
+     * A decoded request or sub-request.
      *
-     * @param number the sender's number
-     * @param loans the lent bytes in the request, valid in the receiver's turn
+     * @param number the request number assigned by the sender
+     * @param loans the buffers that the request refers to, valid until the receiver's event loop iteration ends
      */
     record Part(long number, ClientInfo client, RequestHeader header, WireMessage request, List<Loan> loans)
             implements RequestMessage {
     }
 
     /**
-     * A whole request as received.
+     * A complete request in its original encoded form.
      *
-     * @param number the sender's number
-     * @param frame valid in the receiver's turn
+     * @param number the request number assigned by the sender
+     * @param frame valid until the receiver's event loop iteration ends
      */
     record Frame(long number, ClientInfo client, BufferSlice frame, Loan loan) implements RequestMessage {
     }
@@ -53,7 +53,7 @@ sealed interface RequestMessage extends ShardMessage {
     record Abandon(long number) implements RequestMessage {
     }
 
-    /** Returns loans. */
+    /** Releases receive buffers that the sending shard has finished using. */
     record Returned(List<Loan> loans) implements RequestMessage {
     }
 }

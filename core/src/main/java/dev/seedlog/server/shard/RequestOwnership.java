@@ -7,7 +7,7 @@ import dev.seedlog.replica.PartitionOwners;
 import dev.seedlog.server.pipeline.ShardOwnership;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the shard of a partition, or of the coordinator of a key. */
+/** Finds the shard that owns a partition or runs the coordinator for a key. */
 public final class RequestOwnership implements ShardOwnership {
 
     private final PartitionOwners owners;

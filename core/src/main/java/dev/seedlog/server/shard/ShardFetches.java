@@ -83,8 +83,8 @@ public final class ShardFetches implements OtherShards {
     @Override
     public void cancel(int shard, long id) {
         requested.remove(id);
-        // The client usually fetches again at once, so this message can wait for the next one. Until then the other
-        // shard may read once in vain.
+        // The client usually fetches again immediately, so this message can be sent with the next message. Until then,
+        // the other shard may do one unnecessary read.
         mailbox.sendWithNext(shard, new FetchMessage.Cancel(id));
     }
 

@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The messages between this shard and others. All messages to a shard in a turn are sent as one batch at its end. The
- * next batch in the other direction acknowledges it; if there is none for long, an acknowledgement is sent alone. So
- * waiting requests take no space in mailboxes, and no shard is woken only for an acknowledgement. If a mailbox is full,
- * messages wait in order, and {@link #congested()} makes the shard stop reading requests.
+ * Exchanges messages between this shard and the other shards. Messages for a shard are collected during an event loop
+ * iteration and sent as one batch when the iteration ends.
+ *
+ * <p>Acknowledgements are piggybacked on the next batch in the opposite direction, and are sent separately only when
+ * many batches are unacknowledged. As a result, long-running requests do not occupy mailbox slots, and a shard is
+ * rarely woken just for an acknowledgement. If the destination mailbox is full, messages are queued in order and
+ * {@link #congested()} tells this shard to stop reading requests.
  */
 public final class ShardMailbox {
 
@@ -53,7 +56,7 @@ public final class ShardMailbox {
         return routes.length;
     }
 
-    /** Sends a message at the end of the turn, or later if the other shard is congested. */
+    /** Sends a message at the end of the event loop iteration, or later if the other shard is congested. */
     public void send(int shard, ShardMessage message) {
         routes[shard].outgoing.add(message);
         routes[shard].urgent = true;
@@ -64,7 +67,7 @@ public final class ShardMailbox {
         routes[shard].outgoing.add(message);
     }
 
-    /** Sends waiting messages at the end of the turn. */
+    /** Sends waiting messages at the end of the event loop iteration. */
     public void sendWaiting(int shard) {
         routes[shard].urgent |= !routes[shard].outgoing.isEmpty();
     }
@@ -89,7 +92,7 @@ public final class ShardMailbox {
         }
     }
 
-    /** Sends the batches of the turn. */
+    /** Sends the batches collected during this event loop iteration. */
     public void endTurn() {
         for (int shard = 0; shard < routes.length; shard++) {
             routes[shard].endTurn(shard);
@@ -106,7 +109,7 @@ public final class ShardMailbox {
         return false;
     }
 
-    /** The state between this shard and another. */
+    /** The outgoing messages and pending acknowledgements for one other shard. */
     private final class Route {
         private List<ShardMessage> outgoing = new ArrayList<>();
         private int owedReceipts;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to other shards, and handles theirs. */
+/** Sends client requests to other shards, and handles the requests that other shards send to this shard. */
 public final class ShardRequests {
 
     private final ShardMailbox mailbox;
@@ -64,7 +64,7 @@ public final class ShardRequests {
         }
     }
 
-    /** Sets the source of lent frames. */
+    /** Sets the component that retains received frames for other shards. */
     public void lendFrom(FrameLoans newLoans) {
         loans = newLoans;
     }
@@ -92,7 +92,7 @@ public final class ShardRequests {
     /**
      * Sends a request, or a part of one, to another shard.
      *
-     * @param sender receives the result in a later turn
+     * @param sender receives the result in a later event loop iteration
      * @return the number for {@link #abandon}
      */
     long ask(int shard, RequestContext context, WireMessage request, List<Loan> lent, ForwardedRequest.Sender sender) {
@@ -233,7 +233,7 @@ public final class ShardRequests {
         budget.enforce();
     }
 
-    /** Returns loans, after the writes of the turn have returned. */
+    /** Releases other shards' receive buffers, once this event loop iteration's writes have completed. */
     public void endTurn() {
         mailed.clear();
         for (int shard = 0; shard < borrowed.size(); shard++) {

@@ -3,7 +3,7 @@ package dev.seedlog.server.shard;
 import dev.seedlog.env.ShardMessage;
 import dev.seedlog.server.connection.ConnectionManager;
 
-/** The messages of a shard about requests. */
+/** Connects cross-shard request handling to a shard's event loop, and pauses client reads while a mailbox is full. */
 public final class ShardWork {
 
     private final ShardMailbox mailbox;
@@ -30,13 +30,14 @@ public final class ShardWork {
         return false;
     }
 
-    /** Returns loans, after the writes of the turn have returned. */
+    /** Releases other shards' receive buffers, once this event loop iteration's writes have completed. */
     public void endTurn() {
         requests.endTurn();
     }
 
     /**
-     * Pauses the clients while another shard is congested. Called after the messages of the turn were sent or queued.
+     * Pauses the clients while another shard is congested. Called after this event loop iteration's messages have been
+     * sent or queued.
      */
     public void mailLeft() {
         clients.holdBack(mailbox.congested());

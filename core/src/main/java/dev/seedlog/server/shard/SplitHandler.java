@@ -63,7 +63,7 @@ final class SplitHandler<Q extends WireMessage, A extends WireMessage> implement
         joined.allAsked();
     }
 
-    /** Collects the responses. */
+    /** Collects the responses from all involved shards and merges them. */
     private final class Joined {
         private static final long NOT_ASKED = -1;
 

@@ -1,21 +1,23 @@
 /**
- * Spreads requests over the shards of a node. With one shard nothing of this is used.
+ * Routes requests between the shards (single-threaded event loops) of a node. A node with one shard needs no routing.
  *
- * <p><b>Ownership.</b> The first shard has what a node has once: the log directories, the quorum, the controller, the
- * broker's registration, the listeners. Every shard has partitions (by topic name and partition number) with their
- * logs and leaders, the coordinators on its partitions of internal topics, and its own connections and fetch sessions.
+ * <p><b>Ownership.</b> The first shard owns the node-wide components: the log directories, the metadata quorum, the
+ * controller, the broker registration and the listeners. Partitions are distributed across all shards by topic name and
+ * partition number. A shard owns its partitions' logs and leader state, the coordinators for its internal topic
+ * partitions, and its own connections and fetch sessions.
  *
- * <p><b>Messages.</b> {@code ShardMailbox} puts all that one shard sends to another in a turn into one message batch.
- * The next batch in the other direction acknowledges it. Order is FIFO between two shards. If a mailbox is full,
- * messages wait and the shard reads no more requests. Messages are immutable or belong to the receiver.
+ * <p><b>Messages.</b> {@code ShardMailbox} combines everything that one shard sends to another during an event loop
+ * iteration into a single batch, which is acknowledged by the next batch in the opposite direction. Delivery between
+ * two shards is FIFO. If a mailbox is full, messages are queued and the sending shard stops reading requests. A message
+ * is either immutable or handed over to the receiver.
  *
- * <p><b>Requests.</b> A request for one shard is forwarded as the frame that came in. A request that names partitions
- * or groups of several shards is split, each part is served by the unchanged handler, and the responses are merged.
- * Records for another shard are lent for its turn ({@code FrameLoans}), and charged to their client
- * until they are returned.
+ * <p><b>Requests.</b> A request for a single other shard is forwarded as the original frame. A request that involves
+ * partitions or groups on several shards is split; each part goes to the regular handler, and the responses are merged.
+ * Records for another shard are passed by reference and stay valid for one iteration of that shard's event loop
+ * ({@code FrameLoans}). They count against the client's memory until that shard releases them.
  *
- * <p><b>Metadata.</b> Each committed image goes to the other shards in order. A response that may reveal new metadata
- * waits until every shard has applied it ({@code MetadataGate}).
+ * <p><b>Metadata.</b> The first shard sends each committed metadata image to the other shards, in order. A response
+ * that might reveal new metadata is held until every shard has applied that metadata ({@code MetadataGate}).
  */
 @NullMarked
 package dev.seedlog.server.shard;

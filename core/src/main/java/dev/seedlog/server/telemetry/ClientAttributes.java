@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The attributes of a client, which subscriptions match, and which become labels of its metrics. */
+/** Extracts the client attributes that are matched against subscriptions and used as labels on the client's metrics. */
 final class ClientAttributes {
 
     private static final int LONGEST_LABEL = 256;
@@ -30,7 +30,7 @@ final class ClientAttributes {
         return attributes;
     }
 
-    /** The labels, keys and values in turn. The port is left out, because it changes with each connection. */
+    /** The labels as alternating keys and values. The port is left out, because it changes with each connection. */
     static List<String> labels(Uuid instanceId, RequestContext context) {
         List<String> labels = new ArrayList<>();
         of(instanceId, context).forEach((name, value) -> {

@@ -29,7 +29,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The telemetry of the clients that are connected to a shard (KIP-714). */
+/** Manages telemetry subscriptions and pushed metrics for the clients connected to a shard (KIP-714). */
 public final class ClientTelemetry {
 
     static final long CHECK_NANOS = Nanos.ofSeconds(60);

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The subscriptions that administrators have configured ({@code kafka-client-metrics}). A client gets the metrics of
- * all that match it, at the shortest of their intervals.
+ * The subscriptions that administrators have configured ({@code kafka-client-metrics}). A client is asked to push the
+ * metrics of all matching subscriptions, at the shortest of their intervals.
  */
 final class MetricsSubscriptions {
 

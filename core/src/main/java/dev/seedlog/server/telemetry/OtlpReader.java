@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the metrics that a client pushes: a MetricsData message of OpenTelemetry's protocol (OTLP). Their names become
- * those that Prometheus can read, and the attributes of their resource and of each value become labels.
+ * Parses the metrics that a client pushes, which arrive as an OpenTelemetry (OTLP) MetricsData message. Metric names
+ * are converted to valid Prometheus names, and resource and data point attributes become labels.
  *
- * <p>Gauges and sums are read. Clients of Kafka send nothing else; histograms are ignored.
+ * <p>Only gauges and sums are read, since Kafka clients send nothing else. Histograms are ignored.
  */
 final class OtlpReader {
 
@@ -36,7 +36,7 @@ final class OtlpReader {
     private long sizeBytes;
     private int leftOut;
 
-    /** Identifies a metric of a client. */
+    /** Identifies one of a client's time series by name and labels. */
     record Series(String name, List<String> labels) implements Comparable<Series> {
         @Override
         public int compareTo(Series other) {
@@ -44,14 +44,14 @@ final class OtlpReader {
         }
     }
 
-    /** The properties that all values of a metric have. */
+    /** The properties shared by all data points of a metric. */
     private record Kind(String name, boolean isCounter, boolean isDelta) {
     }
 
     /**
      * Starts without metrics.
      *
-     * @param clientLabels the labels of all metrics, keys and values in turn
+     * @param clientLabels the labels of all metrics, as alternating keys and values
      * @param before the metrics of the push before, to which a client may refer
      * @param limit the number of metrics that are kept; the others are only counted
      * @param limitBytes the limit for {@link #sizeBytes}
@@ -171,8 +171,8 @@ final class OtlpReader {
     }
 
     /**
-     * The name with an underscore for each character that Prometheus does not accept. It does not begin with one:
-     * Prometheus reserves such names.
+     * The name with an underscore for each character that Prometheus does not accept. The result never starts with an
+     * underscore, because Prometheus reserves such names.
      */
     private static String nameOf(String text) {
         StringBuilder name = new StringBuilder(text.length());

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads fields of a Protocol Buffers message by their numbers, where they lie. Each search begins at the start of the
- * message, because fields can have any order. All lengths are checked.
+ * Reads fields from an encoded Protocol Buffers message in place, by field number. Each lookup scans from the start of
+ * the message, because fields can appear in any order. All lengths are bounds-checked.
  */
 final class ProtobufReader {
 

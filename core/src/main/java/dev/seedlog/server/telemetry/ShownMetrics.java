@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest metrics of each client. Their number and size are limited, because clients decide on them, and a scrape
- * returns all of them.
+ * Holds the latest metrics pushed by each client. Their number and total size are capped, because clients control what
+ * they push and every scrape returns all of it.
  */
 final class ShownMetrics {
 

@@ -6,10 +6,11 @@ import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.message.PushTelemetryRequest;
 
 /**
- * A client that takes part in telemetry: its subscription, and when it may ask and push again.
+ * The telemetry state of one client: its subscription, and the rate limits on its subscription requests and pushes.
  *
- * <p>A client may push at once after it asked for its subscription, because it starts with a random part of the
- * interval. It may ask at once after its subscription or its compression was rejected.
+ * <p>A client may push immediately after fetching its subscription, because clients add random jitter to the first push
+ * interval. It may fetch the subscription again immediately after a push was rejected for an unknown subscription id or
+ * an unsupported compression type.
  */
 final class TelemetryClient {
 

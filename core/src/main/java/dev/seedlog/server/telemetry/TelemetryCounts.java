@@ -7,8 +7,8 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.function.LongSupplier;
 
 /**
- * Counts telemetry requests under Kafka's names. Kafka counts some for each client instance; here they are sums,
- * because clients choose these ids.
+ * Telemetry request metrics, using Kafka's metric names. Kafka reports some of these metrics per client instance.
+ * Seedlog reports only totals, because instance ids are chosen by clients.
  */
 final class TelemetryCounts {
 

@@ -12,11 +12,12 @@ import dev.seedlog.wire.message.PushTelemetryRequest;
 import dev.seedlog.wire.message.PushTelemetryResponse;
 
 /**
- * Handles GetTelemetrySubscriptions 0 and PushTelemetry 0 (KIP-714). As in Kafka, they need no permission. Kafka only
- * lists them in ApiVersions if a plugin receives the metrics; here the node itself does.
+ * Handles GetTelemetrySubscriptions and PushTelemetry, both version 0 (KIP-714). As in Kafka, they require no
+ * permissions. Kafka advertises these APIs only if a plugin is configured to receive the metrics; in Seedlog, the node
+ * itself receives them.
  *
- * <p>Clients are asked for totals instead of deltas, because Prometheus expects totals. A push that is too large only
- * after its decompression gets TELEMETRY_TOO_LARGE, in Kafka INVALID_RECORD.
+ * <p>Clients are asked for cumulative values instead of deltas, because that is what Prometheus expects. A push that
+ * exceeds the size limit only after decompression gets TELEMETRY_TOO_LARGE, whereas Kafka returns INVALID_RECORD.
  */
 public final class TelemetryService implements BrokerService {
 

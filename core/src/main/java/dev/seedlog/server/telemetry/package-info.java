@@ -1,9 +1,9 @@
 /**
- * The telemetry of clients (KIP-714): {@link dev.seedlog.server.telemetry.ClientTelemetry} sends clients the metrics
- * to push, and reports them beside the node's own metrics.
+ * Client telemetry (KIP-714). {@link dev.seedlog.server.telemetry.ClientTelemetry} tells clients which metrics to push,
+ * and exposes the pushed metrics alongside the node's own metrics.
  *
- * <p>The shard of a client's connection has its telemetry. A client can reconnect to any shard or node,
- * because all of them compute the same subscription.
+ * <p>A client's telemetry state lives on the shard that owns its connection. The client can reconnect to any shard or
+ * node, because they all compute the same subscription.
  */
 @NullMarked
 package dev.seedlog.server.telemetry;

@@ -15,8 +15,8 @@ import dev.seedlog.wire.message.AddOffsetsToTxnResponse;
 import java.util.List;
 
 /**
- * Handles AddOffsetsToTxn, versions 0 to 4: adds the partition with a group's offsets to a transaction. Version 2 added
- * PRODUCER_FENCED (KIP-588), version 4 TRANSACTION_ABORTABLE (KIP-890).
+ * Handles AddOffsetsToTxn, versions 0 to 4: adds a group's {@code __consumer_offsets} partition to a transaction.
+ * Version 2 added PRODUCER_FENCED (KIP-588), version 4 TRANSACTION_ABORTABLE (KIP-890).
  */
 public final class AddOffsetsToTxnHandler {
 

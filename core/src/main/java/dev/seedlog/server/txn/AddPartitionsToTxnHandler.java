@@ -26,9 +26,9 @@ import java.util.SortedSet;
 import java.util.function.Function;
 
 /**
- * Handles AddPartitionsToTxn, versions 0 to 5. Until version 3, a client adds partitions to its transaction. Since
- * version 4, brokers send it for several transactions, to add partitions for their clients or to verify that they were
- * added (KIP-890). Version 2 added PRODUCER_FENCED (KIP-588).
+ * Handles AddPartitionsToTxn, versions 0 to 5. Clients use versions up to 3 to add partitions to their own transaction.
+ * Brokers use version 4 and later, which can batch several transactions, to add partitions on a client's behalf or to
+ * verify that partitions were added (KIP-890). Version 2 added PRODUCER_FENCED (KIP-588).
  */
 public final class AddPartitionsToTxnHandler {
 

@@ -1,10 +1,9 @@
 /**
- * The APIs of producer ids and transactions.
- * Begin with {@link dev.seedlog.server.txn.TransactionService}; {@code TransactionApis} has its rows.
- * {@code MarkerDelivery} sends the markers of ended transactions, and {@code WriteTxnMarkersHandler} appends them on
- * the partition's leader.
+ * Handlers for the producer id and transaction APIs. Start reading at
+ * {@link dev.seedlog.server.txn.TransactionService}; {@code TransactionApis} registers the APIs. {@code MarkerDelivery}
+ * sends commit and abort markers, and {@code WriteTxnMarkersHandler} appends them on the partition leader.
  *
- * <p>A handler converts requests and responses. The state of a transaction is in {@code dev.seedlog.txn}.
+ * <p>The handlers only translate requests and responses. Transaction state is managed in {@code dev.seedlog.txn}.
  */
 @NullMarked
 package dev.seedlog.server.txn;
