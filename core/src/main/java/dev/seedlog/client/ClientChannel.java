@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientChannel {
 
-    /** Receives the events of a channel's connections. */
+    /** Receives a channel's connection events. */
     public interface Observer {
 
-        /** A connection attempt begins. */
+        /** Called when a connection attempt starts. */
         default void onConnecting(ClientChannel channel) {
         }
 
-        /** The connection is established. The observer may drop it at once with {@link #reconnect()}. */
+        /** The connection is established. The observer may drop it immediately with {@link #reconnect()}. */
         default void onConnected(ClientChannel channel) {
         }
 
-        /** The TLS handshake or the login failed for this reason. {@link #onLost} follows. */
+        /** The TLS handshake or authentication failed for this reason. {@link #onLost} follows. */
         default void onRejected(ClientChannel channel, String reason) {
         }
 
@@ -70,7 +70,7 @@ public final class ClientChannel {
     private boolean rejecting;
     private long refusingSinceNanos;
 
-    /** A channel that connects at once. */
+    /** Creates a channel and starts connecting immediately. */
     public ClientChannel(ShardEnv env, FrameBuffers buffers, HostPort to, ClientSettings settings,
             Observer observer) {
         this.env = env;
@@ -226,7 +226,7 @@ public final class ClientChannel {
         state = next;
     }
 
-    /** Callbacks of the current connection. */
+    /** Handles connect and close events for the current connection. */
     private final class Ends implements ChannelListener {
         @Override
         public void onConnected() {

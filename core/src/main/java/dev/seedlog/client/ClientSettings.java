@@ -11,7 +11,7 @@ import java.util.Map;
  * @param requestTimeoutNanos time limit for a response ({@code request.timeout.ms})
  * @param minBackoffNanos the first delay before a reconnect or retry
  * @param maxBackoffNanos the longest delay after repeated failures
- * @param highestVersions the highest version to use of some APIs; brokers must support it
+ * @param highestVersions per-API caps on the request version; brokers must support the capped versions
  */
 public record ClientSettings(String clientId, long requestTimeoutNanos, long minBackoffNanos, long maxBackoffNanos,
         Map<Api, Short> highestVersions) {

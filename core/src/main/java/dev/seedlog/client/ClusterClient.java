@@ -24,9 +24,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections and the metadata that the producer, the fetcher and the admin calls of one client share. It has one
- * channel to each broker. It refreshes stale metadata with a backoff, which also grows while responses have no news:
- * without a leader, more requests would not help.
+ * Manages the broker connections and cluster metadata that one client's producer, fetcher and admin calls share. There
+ * is one channel per broker. Stale metadata is refreshed with a backoff, which keeps growing while responses bring no
+ * changes: if a partition has no leader, asking more often does not help.
  */
 public final class ClusterClient {
 
@@ -58,7 +58,7 @@ public final class ClusterClient {
     private boolean asking;
 
     /**
-     * A client that connects at once.
+     * Creates a client and starts connecting immediately.
      *
      * @param brokers the bootstrap servers
      * @param observer receives the events of all connections, after this client
@@ -117,7 +117,7 @@ public final class ClusterClient {
             wanted = true;
             wrongs++;
             if (env.clock().nanoTime() - respondedAtNanos >= settings.maxBackoffNanos()) {
-                // The metadata was correct for a while, so the backoff begins at its minimum.
+                // The metadata was correct for a while, so the backoff restarts at its minimum.
                 backoff.succeeded();
             }
             refresh.startIn(backoff.next());
@@ -128,7 +128,7 @@ public final class ClusterClient {
      * Applies the current leader from an error response (KIP-951).
      *
      * @param address the leader's address; null if the response has none
-     * @return true if the leader is new, so that the request can be sent there at once
+     * @return true if the leader is new, so that the request can be sent there immediately
      */
     public boolean learnLeader(TopicPartition partition, ClusterView.Leader leader, @Nullable HostPort address) {
         return view.learnLeader(partition, leader, address);
@@ -186,12 +186,12 @@ public final class ClusterClient {
         return ready.isEmpty() ? null : ready.get(Math.floorMod(wrongs, ready.size()));
     }
 
-    /** Adds a task that runs at the end of each turn, before the requests are sent. */
+    /** Adds a task that runs at the end of each event loop iteration, before the requests are sent. */
     public void atEndOfTurn(Runnable task) {
         turnEnds.add(task);
     }
 
-    /** Sends the requests of this turn. */
+    /** Sends the requests queued during this event loop iteration. */
     public void endTurn() {
         turnEnds.forEach(Runnable::run);
         buffers.endTurn();
@@ -262,7 +262,7 @@ public final class ClusterClient {
         }
     }
 
-    /** Callbacks of the connections. */
+    /** Handles connection events from all channels and passes them on to the observer. */
     private final class Watch implements ClientChannel.Observer {
         @Override
         public void onConnecting(ClientChannel channel) {

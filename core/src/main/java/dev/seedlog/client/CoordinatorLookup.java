@@ -43,7 +43,7 @@ public final class CoordinatorLookup {
         }
     }
 
-    /** Callbacks of the search. */
+    /** Receives the progress and errors of a coordinator lookup. */
     public interface Listener {
 
         /** The coordinator may be known now. */

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * The finalized features of a cluster (KIP-584).
  *
- * @param epoch the epoch, which rises with every change; -1 if it is unknown
+ * @param epoch the epoch, which increases with every change; -1 if it is unknown
  * @param levels the level of each feature; features at level 0 are absent
  */
 public record FinalizedFeatures(long epoch, Map<String, Short> levels) {

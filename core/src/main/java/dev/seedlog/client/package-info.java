@@ -1,13 +1,15 @@
 /**
- * Kafka clients as state machines on {@code env}: producer, consumer, group member and admin client. They run wherever
- * a shard runs, above all in the simulator.
+ * Seedlog's own Kafka clients: a producer, a consumer, a group member and an admin client. They are event-driven state
+ * machines built on the {@code env} interfaces, so they can run wherever a shard can, most importantly in the
+ * simulator.
  *
- * <p>{@code ClusterClient} has one connection to each broker and another to each coordinator, so that a waiting fetch
- * delays no heartbeat. The clients distinguish requests that certainly had no effect from those that may have had one.
- * They address topics by id: records for a deleted topic never reach a new topic of the same name.
+ * <p>{@code ClusterClient} keeps one connection to each broker and a separate connection to each coordinator, so that a
+ * long-polling fetch does not delay heartbeats. The clients distinguish requests that definitely had no effect from
+ * requests whose outcome is unknown. They address topics by id, so records meant for a deleted topic never reach a new
+ * topic with the same name.
  *
- * <p>This package has the connections and the metadata. The clients are in {@code produce}, {@code fetch}, {@code
- * group}, {@code share}, {@code txn} and {@code admin}.
+ * <p>This package manages connections and metadata. The clients themselves are in {@code produce}, {@code fetch},
+ * {@code group}, {@code share}, {@code txn} and {@code admin}.
  */
 @NullMarked
 package dev.seedlog.client;

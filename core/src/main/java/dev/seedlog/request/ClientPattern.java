@@ -58,7 +58,7 @@ public final class ClientPattern {
         return size;
     }
 
-    /** Whether the whole text matches. */
+    /** Whether the entire text matches. */
     public boolean matches(String text) {
         return pattern.matches(text);
     }

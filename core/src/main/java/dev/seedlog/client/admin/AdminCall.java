@@ -9,8 +9,8 @@ import dev.seedlog.wire.WireReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of the admin client about one resource. The classes {@code …Calls} of this package create them, for example
- * {@link TopicCalls}.
+ * One admin operation: how to build the request, where to send it and how to read the response. Instances come from the
+ * {@code …Calls} factory classes in this package, such as {@link TopicCalls}.
  *
  * @param <T> the type of the result
  */
@@ -25,8 +25,8 @@ public interface AdminCall<T> {
     }
 
     /**
-     * One broker. No other can respond in its place, so the call fails with BROKER_NOT_AVAILABLE as soon as a
-     * connection to it has failed.
+     * A specific broker. No other broker can respond in its place, so the call fails with BROKER_NOT_AVAILABLE as soon
+     * as a connection to this broker fails.
      */
     record BrokerAt(HostPort address) implements Target {
     }

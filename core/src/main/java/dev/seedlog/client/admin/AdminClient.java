@@ -99,7 +99,7 @@ public final class AdminClient {
                 ErrorCode.BROKER_NOT_AVAILABLE);
     }
 
-    /** A call without a result. */
+    /** Tracks a call that is still in progress, including its retries and deadline. */
     private final class Open<T> implements ResponseHandler {
 
         private final AdminCall<T> call;
@@ -223,7 +223,7 @@ public final class AdminClient {
         }
     }
 
-    /** Callbacks of the search for a group's coordinator. */
+    /** Handles the result of a group coordinator lookup. */
     private final class Found implements CoordinatorLookup.Listener {
         private final String groupId;
 

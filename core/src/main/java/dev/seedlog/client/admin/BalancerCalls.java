@@ -18,8 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admin calls to Seedlog's balancer. They are tagged fields of requests about no partition, so any other controller
- * changes nothing. A call then fails with UNSUPPORTED_VERSION. Each call may be repeated.
+ * Admin calls for Seedlog's partition balancer. Each call is sent as a tagged field in a reassignment request that
+ * lists no partitions. A controller without the balancer therefore changes nothing, and the call fails with
+ * UNSUPPORTED_VERSION. All calls are safe to retry.
  */
 public final class BalancerCalls {
     /** A plan waits for the sizes of all brokers, and for other plans. */
@@ -29,7 +30,7 @@ public final class BalancerCalls {
     private BalancerCalls() {
     }
 
-    /** A request without further values: BALANCE or CANCEL. */
+    /** A request without parameters: BALANCE or CANCEL. */
     public static BalancerRequestField of(BalancerAction action) {
         return ofBroker(action, NONE);
     }
@@ -61,7 +62,7 @@ public final class BalancerCalls {
         return submit(request);
     }
 
-    /** Returns the plan when the controller has recorded the request's goal. The moves follow. */
+    /** Returns the plan when the controller has recorded the request's goal. The reassignments run afterwards. */
     public static AdminCall<BalancerPlanField> execute(BalancerRequestField request) {
         return submit(new BalancerRequestField(request.action(), true, request.isForced(), request.keepsVoter(),
                 request.brokerId(), request.partition(), request.replicationFactor(), request.replicas(),

@@ -34,17 +34,17 @@ public final class ClusterCalls {
     /**
      * A registered broker.
      *
-     * @param address its address for the listener that the client uses
-     * @param isFenced whether it has shut down, or missed its heartbeats
+     * @param address the broker's address on the listener that the client uses
+     * @param isFenced whether the broker has shut down, or missed its heartbeats
      */
     public record Broker(int id, HostPort address, @Nullable String rack, boolean isFenced) {
     }
 
     /**
-     * The facts about a broker that Apache Kafka does not report.
+     * Seedlog-specific broker status that Apache Kafka does not report.
      *
-     * @param setAsideBytes empty for Apache Kafka
-     * @param rejectedLogins the addresses of other nodes at which the broker cannot log in, each with the reason
+     * @param setAsideBytes the size of the broker's quarantined data; empty for Apache Kafka
+     * @param rejectedLogins the addresses of other nodes to which the broker cannot authenticate, each with the reason
      */
     public record BrokerDetails(OptionalLong setAsideBytes, Map<String, String> rejectedLogins, StoreStatus store,
             List<String> directoriesShortOfRoom) {

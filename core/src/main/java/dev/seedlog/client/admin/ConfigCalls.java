@@ -34,9 +34,9 @@ public final class ConfigCalls {
     }
 
     /**
-     * A configuration of a resource.
+     * One config entry of a resource.
      *
-     * @param value null if it has none, or if it is sensitive
+     * @param value null if the config is unset or sensitive
      * @param source where the value comes from; null if this client does not know the broker's code
      * @param isReadOnly whether it cannot be changed while the broker runs
      */

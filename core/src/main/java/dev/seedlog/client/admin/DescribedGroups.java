@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Converts the descriptions of all types of groups to one form. */
+/** Converts the describe responses for all group types into a common representation. */
 final class DescribedGroups {
 
     private DescribedGroups() {

@@ -61,12 +61,13 @@ public final class GroupCalls {
      *
      * @param memberId the member id
      * @param instanceId the id of a static member (KIP-345), or null
-     * @param epoch its member epoch; null in a classic group
-     * @param assignment its partitions. In a streams group, these are the inputs of its active tasks. Some of them do
-     *        not exist if the sources of a subtopology have different partition counts.
-     * @param tasks its tasks; null unless the group is a streams group
-     * @param target the partitions that it will have after the reconciliation; null if the group has no targets
-     * @param protocol the group protocol that it uses; null unless the group is a consumer group, which can mix two
+     * @param epoch the member epoch; null in a classic group
+     * @param assignment the assigned partitions. In a streams group, these are the input partitions of the member's
+     *     active tasks, some of which may not exist if a subtopology's source topics have different partition counts.
+     * @param tasks the assigned tasks; null unless the group is a streams group
+     * @param target the member's target assignment; null if the group type has no target assignments
+     * @param protocol the member's group protocol; null except in a consumer group, where members can use either
+     *     protocol
      */
     public record Member(String memberId, @Nullable String instanceId, Client client,
             @Nullable Integer epoch, List<TopicPartition> assignment, @Nullable Tasks tasks,
@@ -74,7 +75,7 @@ public final class GroupCalls {
     }
 
     /**
-     * The client of a member.
+     * Identifies the client behind a group member.
      *
      * @param id its {@code client.id}
      * @param host the address that it connected from
@@ -83,7 +84,7 @@ public final class GroupCalls {
     }
 
     /**
-     * The tasks of a member of a streams group. Each has the name that Kafka Streams logs, such as 0_2.
+     * The tasks assigned to a streams group member, named as in Kafka Streams logs, for example 0_2.
      *
      * @param active the tasks that process records
      * @param standby the tasks that only replicate state, including warm-up tasks
@@ -110,7 +111,8 @@ public final class GroupCalls {
      *
      * @param state the state's name, for example Stable
      * @param type the group protocol, for example classic or consumer
-     * @param protocolType what the members do, for example consumer or connect; empty if the group never had any
+     * @param protocolType the members' protocol type, for example consumer or connect; empty if the group never had
+     *     members
      */
     public record Listed(String groupId, String state, String type, String protocolType) {
     }

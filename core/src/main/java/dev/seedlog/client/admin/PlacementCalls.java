@@ -66,7 +66,8 @@ public final class PlacementCalls {
     }
 
     /**
-     * Moves the leader's replica of a partition to another log directory; the response says that the move has begun.
+     * Moves the leader's replica of a partition to another log directory; the response confirms that the move has
+     * started.
      */
     public static AdminCall<Void> moveToDirectory(TopicPartition partition, String directory) {
         AlterReplicaLogDirsRequest request = AlterReplicaLogDirsRequest.builder().dirs(List.of(

@@ -108,7 +108,7 @@ public final class RecordCalls {
     }
 
     /**
-     * Does the same as {@link #offset} for many partitions of one leader. The result lacks the partitions for which the
+     * Does the same as {@link #offset} for many partitions of one leader. The result omits the partitions for which the
      * broker returned an error.
      */
     public static AdminCall<SortedMap<TopicPartition, Long>> offsets(HostPort leader, List<TopicPartition> partitions,

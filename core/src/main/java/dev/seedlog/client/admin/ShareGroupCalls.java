@@ -22,22 +22,22 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Admin calls about share groups (KIP-932). {@link GroupCalls} lists and deletes them. */
+/** Admin calls for share groups (KIP-932). Use {@link GroupCalls} to list or delete share groups. */
 public final class ShareGroupCalls {
 
     private ShareGroupCalls() {
     }
 
     /**
-     * The progress of a group in a partition.
+     * A share group's progress in one partition.
      *
-     * @param startOffset the first offset that is not finished; -1 if the group has not begun to read
-     * @param lag the number of later offsets that are not finished; -1 if it is unknown
+     * @param startOffset the first offset whose delivery is not complete; -1 if the group has not started reading
+     * @param lag the number of offsets from there on whose delivery is not complete; -1 if unknown
      */
     public record Progress(Uuid topicId, long startOffset, long lag) {
     }
 
-    /** The partitions of a group: each has a progress or an error. */
+    /** The result of describing a share group's offsets: either the progress or an error for each partition. */
     public record Offsets(SortedMap<TopicPartition, Progress> progress, SortedMap<TopicPartition, ErrorCode> errors) {
     }
 

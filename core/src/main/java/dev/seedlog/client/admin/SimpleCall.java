@@ -10,11 +10,11 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * An admin call that consists of functions.
+ * An admin call defined by two functions, which build the request and parse the response.
  *
- * @param requests creates the request in a version
+ * @param requests builds the request for a given version
  * @param reader reads the response
- * @param more errors that are retriable besides those of {@link AdminCall}
+ * @param more errors to retry in addition to the defaults in {@link AdminCall}
  * @param highestVersion the highest version that can express the request
  */
 public record SimpleCall<T>(Api api, AdminCall.Target target, IntFunction<WireMessage> requests,

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a cluster once for the {@link StopCost} of a node. It uses only Apache Kafka's APIs, and reserves nothing: two
- * checks at the same time may each allow a stop.
+ * Checks whether a node can be stopped safely, by querying the cluster for the node's {@link StopCost}. The check uses
+ * only Apache Kafka APIs. It takes no lock, so two concurrent checks may each approve a stop.
  *
- * <p>The metadata is not enough, because a node that has just died still counts there. So the check waits for a new
- * fetch of each voter, and sends a request to each broker. The metadata also omits the topics that the user may not
- * describe. The check finds these in the node's log directories, and fails.
+ * <p>Cluster metadata alone is not enough, because a node that has just crashed still appears to be alive. The check
+ * therefore waits to see a fresh fetch from each voter, and sends a request to each broker. Metadata also omits topics
+ * that the user is not authorized to describe. The check fails if it finds such a topic in the node's log directories.
  */
 public final class StopCheck {
 
@@ -113,7 +113,7 @@ public final class StopCheck {
         List<ClusterCalls.Broker> unfenced = brokers.stream().filter(broker -> !broker.isFenced()).toList();
         Runnable next = () -> unfenced.stream().filter(broker -> broker.id() == nodeId).findFirst()
                 .ifPresentOrElse(this::listHostedTopics, this::describeTopics);
-        // A call can fail at once, so the loop counts as a probe too.
+        // A call can fail immediately, so the loop counts as a probe too.
         pendingProbes = unfenced.size() + 1;
         for (ClusterCalls.Broker broker : unfenced) {
             AdminCall<List<ClusterCalls.Broker>> call = ClusterCalls.brokers(new AdminCall.BrokerAt(broker.address()));
@@ -189,7 +189,7 @@ public final class StopCheck {
         listener.onFailed(error, message, true);
     }
 
-    /** Continues after a call that has a result. */
+    /** Runs the next step of the check when an admin call succeeds, or an error handler when it fails. */
     private record Step<T>(Consumer<T> next, BiConsumer<ErrorCode, @Nullable String> otherwise)
             implements AdminListener<T> {
 

@@ -17,12 +17,13 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * The availability that a cluster would lose if one node stopped now. {@link StopCheck} collects the facts.
+ * The availability that the cluster would lose if a given node stopped now. {@link StopCheck} gathers the inputs.
  *
- * <p>A partition needs {@code min.insync.replicas} members in its ISR, and the quorum a majority of its voters. A stop
- * that leaves fewer has a cost. It must wait only if another replica lags, because only then is a later stop cheaper.
- * With three replicas and a minimum of two, node 1 must wait while node 3 catches up. A topic with one replica goes
- * offline in each restart of its broker, so it is reported and blocks nothing (strimzi-kafka-operator#2964).
+ * <p>A partition needs {@code min.insync.replicas} replicas in its ISR, and the metadata quorum needs a majority of its
+ * voters. A stop that leaves fewer than that costs availability. The stop should be postponed only if another replica
+ * is lagging, because only then would waiting help. For example, with three replicas and a minimum ISR of two, stopping
+ * node 1 must wait while node 3 catches up. A topic with a single replica goes offline whenever its broker restarts, so
+ * it is reported but does not block the stop (strimzi-kafka-operator#2964).
  *
  * @param partitions the partitions that the stop leaves with too few replicas in sync
  * @param quorum present if the stop leaves the quorum without a majority
@@ -30,10 +31,10 @@ import java.util.function.IntPredicate;
 public record StopCost(SortedMap<TopicPartition, Remainder> partitions, Optional<Remainder> quorum) {
 
     /**
-     * The other replicas of a partition, or the other voters.
+     * The partition replicas, or quorum voters, that would remain after the node stops.
      *
-     * @param inSync the ids of those that have caught up and respond
-     * @param lagging the ids of the rest
+     * @param inSync the ids of the remaining nodes that are caught up and responding
+     * @param lagging the ids of the other remaining nodes
      * @param minInSync the number that must be in sync
      */
     public record Remainder(List<Integer> inSync, List<Integer> lagging, int minInSync) {
@@ -57,10 +58,10 @@ public record StopCost(SortedMap<TopicPartition, Remainder> partitions, Optional
     }
 
     /**
-     * Judges the stop of a node.
+     * Computes the availability cost of stopping a node.
      *
      * @param minIsr {@code min.insync.replicas} by topic; 1 for a topic that is missing
-     * @param liveBrokers the brokers that respond. A killed one stays in its ISRs until it is fenced
+     * @param liveBrokers the brokers that respond. A crashed broker stays in its ISRs until it is fenced
      * @param voters the ids of all voters
      * @param caughtUpVoters see {@link QuorumCalls.Quorum#caughtUpSince}
      */

@@ -26,7 +26,7 @@ public final class UserCalls {
     }
 
     /**
-     * The public part of a credential. A user has at most one for each hash.
+     * The non-secret part of a SCRAM credential. A user has at most one credential per hash algorithm.
      *
      * @param iterations from {@link ScramHash#MIN_ITERATIONS} to {@link ScramHash#MAX_ITERATIONS}
      */
@@ -78,7 +78,7 @@ public final class UserCalls {
                 .salt(BufferSlice.of(salt)).saltedPassword(BufferSlice.of(salted)).build())).build());
     }
 
-    /** Deletes a credential. Connections that logged in with it stay open. */
+    /** Deletes a credential. Connections that authenticated with it stay open. */
     public static AdminCall<Void> delete(String user, ScramHash hash) {
         return alter(AlterUserScramCredentialsRequest.builder().deletions(List.of(
                 ScramCredentialDeletion.builder().name(user).mechanism(hash.id()).build())).build());

@@ -1,6 +1,7 @@
 /**
- * The admin client. {@code AdminClient} routes and retries the calls that the classes {@code …Calls} describe.
- * {@code StopCheck} combines several of them to find what the stop of a node would cost.
+ * The admin client. Factory classes named {@code …Calls} define the individual calls, and {@code AdminClient} routes
+ * and retries them. {@code StopCheck} combines several calls to determine how stopping a node would affect
+ * availability.
  */
 @NullMarked
 package dev.seedlog.client.admin;

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The aborted transactions of a fetched partition. Each reaches from its first offset to the next marker of its
- * producer, so batches must be looked up in the order of their offsets.
+ * Identifies the fetched batches that belong to aborted transactions. An aborted transaction extends from its first
+ * offset to its producer's next marker, so batches must be checked in offset order.
  */
 final class AbortedRecords {
 

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the batches of a Fetch response and passes on the records from the requested position on. Earlier records of
- * the first batch are skipped, and so are records of aborted transactions.
+ * Decodes the batches of a Fetch response and delivers the records at or after the requested position. Earlier records
+ * of the first batch are skipped, and so are records of aborted transactions.
  */
 final class FetchDecoder {
 

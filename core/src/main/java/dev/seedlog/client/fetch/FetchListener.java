@@ -5,7 +5,7 @@ import dev.seedlog.client.ClientChannel;
 import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
 
-/** Callbacks of a {@link Fetcher}. */
+/** Receives records, position changes and errors from a {@link Fetcher}. */
 public interface FetchListener {
 
     /** A record at or after the position. The reader is only valid during this call. */
@@ -28,7 +28,7 @@ public interface FetchListener {
         // The fetcher asks again.
     }
 
-    /** ListOffsets returned the earliest or latest offset, from which fetching begins. */
+    /** ListOffsets returned the earliest or latest offset, from which fetching starts. */
     void onPosition(TopicPartition partition, ClientChannel channel, long position);
 
     /** The position is out of range, and is reset. */

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The leader epochs of the records read since the last seek, each with its first offset. The consumer uses them as a
- * follower does, to find where the leader's log diverged from the records it read (KIP-320).
+ * Tracks the leader epochs of the records read since the last seek, with the first offset of each epoch. Like a
+ * follower, the consumer uses these epochs to find where the leader's log diverges from what it has read (KIP-320).
  */
 final class FetchedEpochs {
 

@@ -321,7 +321,7 @@ public final class Fetcher {
         /**
          * Applies the current leader from an error response (KIP-951).
          *
-         * @return true if the partition can be fetched from there at once
+         * @return true if the partition can be fetched from there immediately
          */
         private boolean learnsLeader(TopicPartition partition, LeaderIdAndEpoch leader,
                 List<NodeEndpoint> endpoints) {

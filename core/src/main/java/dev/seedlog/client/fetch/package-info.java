@@ -1,4 +1,7 @@
-/** The consumer of assigned partitions, with sessions and the detection of truncation. Begin with {@code Fetcher}. */
+/**
+ * Consumes assigned partitions, with support for fetch sessions and log truncation detection. Start reading at
+ * {@code Fetcher}.
+ */
 @NullMarked
 package dev.seedlog.client.fetch;
 

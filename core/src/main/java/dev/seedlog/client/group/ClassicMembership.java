@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's side of the classic group protocol: it finds the coordinator, joins, syncs, sends heartbeats, and joins
- * again after a rebalance. Responses to requests of an earlier round are ignored.
+ * The client side of the classic group protocol. The member finds the coordinator, joins, syncs, sends heartbeats, and
+ * rejoins when the group rebalances. Responses that belong to an earlier join attempt (round) are ignored.
  */
 final class ClassicMembership extends GroupMembership {
 
@@ -258,7 +258,7 @@ final class ClassicMembership extends GroupMembership {
     private void onHeartbeatResponse(GroupGeneration sentIn, ErrorCode error) {
         switch (error) {
             case NONE -> {
-                // The next heartbeat is due after a whole interval.
+                // The next heartbeat is due after a full interval.
             }
             case REBALANCE_IN_PROGRESS -> {
                 if (generation().equals(sentIn)) {
@@ -271,7 +271,9 @@ final class ClassicMembership extends GroupMembership {
         }
     }
 
-    /** Handles the response to a JoinGroup or SyncGroup of the current round, unless a later round has begun. */
+    /**
+     * Handles a JoinGroup or SyncGroup response, unless a newer join attempt has started since the request was sent.
+     */
     private final class RoundReceiver<R> implements ResponseHandler {
         private final long sentInRound = round;
         private final BiFunction<WireReader, Short, R> reader;

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Assigns to each subscriber a range of consecutive partitions of each topic. The first subscribers get one more if the
- * division has a remainder.
+ * Assigns each subscriber a contiguous range of each topic's partitions. If the partitions do not divide evenly, the
+ * first subscribers get one extra partition each.
  */
 final class ClientRangeAssignor implements GroupAssignor {
 

@@ -21,9 +21,9 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's side of the consumer group protocol (KIP-848). One heartbeat at a time carries what has changed; after an
- * error it carries everything. The member revokes partitions before it acknowledges an assignment. A fenced member
- * loses its partitions, and joins again with the same member id.
+ * The client side of the KIP-848 consumer group protocol. Only one heartbeat is in flight at a time. A heartbeat
+ * carries only the fields that have changed, or all fields after an error. The member revokes partitions before it
+ * acknowledges a new assignment. A fenced member loses its partitions and rejoins with the same member id.
  */
 final class ConsumerMembership extends GroupMembership {
 
@@ -42,7 +42,7 @@ final class ConsumerMembership extends GroupMembership {
     private @Nullable Receiver awaited;
     private @Nullable Revocation revocation;
 
-    /** The fields of a heartbeat that change. */
+    /** The heartbeat fields that can change from one heartbeat to the next. */
     private record Reported(TopicSubscription subscription, List<TopicPartitions> partitions) {
     }
 
@@ -234,7 +234,9 @@ final class ConsumerMembership extends GroupMembership {
         }
     }
 
-    /** Partitions that the member is giving up. Its steps have no effect once the member is fenced or has left. */
+    /**
+     * A partition revocation in progress. The remaining steps are skipped if the member is fenced or leaves the group.
+     */
     private final class Revocation {
         private final SortedSet<TopicPartition> partitions;
 

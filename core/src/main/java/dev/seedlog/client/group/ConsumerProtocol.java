@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the subscriptions and assignments of classic members from and to their {@link EmbeddedProtocol}. */
+/** Converts classic members' subscriptions and assignments to and from the {@link EmbeddedProtocol} format. */
 public final class ConsumerProtocol {
 
     /** The protocol type in JoinGroup requests. */

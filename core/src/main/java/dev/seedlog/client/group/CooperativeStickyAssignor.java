@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns partitions evenly and moves as few as possible. No member gets two partitions more than another member that
- * could take one of them. A partition that has to move is not assigned in this round (KIP-429): its owner revokes it
- * and joins again, and the next round assigns it.
+ * Assigns partitions evenly and moves as few as possible. A member's partition count exceeds another member's by at
+ * most one, unless the other member does not subscribe to any of those partitions. A partition that has to move is not
+ * assigned in this round (KIP-429): its owner revokes it and joins again, and the next round assigns it.
  */
 final class CooperativeStickyAssignor implements GroupAssignor {
 

@@ -19,8 +19,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * A consumer in a group, with either protocol. It fetches its assigned partitions from their committed offsets and
- * commits its positions. The position is after the last record passed to the {@link FetchListener}.
+ * A consumer that belongs to a group, using either the classic or the KIP-848 protocol. It fetches its assigned
+ * partitions starting at their committed offsets, and commits its positions. A position is the offset after the last
+ * record passed to the {@link FetchListener}.
  */
 public final class GroupConsumer {
 
@@ -250,7 +251,7 @@ public final class GroupConsumer {
         }
     }
 
-    /** Callbacks of the membership. */
+    /** Applies assignment changes and other membership events to this consumer. */
     private final class Membership implements GroupMembership.Owner {
         @Override
         public TopicSubscription subscription() {
@@ -312,7 +313,7 @@ public final class GroupConsumer {
         }
     }
 
-    /** Callbacks of the committed offsets. */
+    /** Starts fetching each partition once its committed offset is known. */
     private final class Offsets implements GroupOffsets.Owner {
         @Override
         public void onCommitted(TopicPartition partition, long offset) {

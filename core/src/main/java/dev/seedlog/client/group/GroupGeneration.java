@@ -1,7 +1,7 @@
 package dev.seedlog.client.group;
 
 /**
- * A member's place in its group.
+ * A member id together with the member's generation or member epoch.
  *
  * @param id the generation id or the member epoch, or {@link #NO_GENERATION}
  * @param memberId the member id; empty before the coordinator has assigned one to a classic member

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks of the group's leader: it computes assignments, and requests a rebalance if the partitions of the
- * subscribed topics change.
+ * Performs the duties of a classic group's leader: computing the assignment, and triggering a rebalance when the
+ * partition count of a subscribed topic changes.
  */
 final class GroupLeader {
 

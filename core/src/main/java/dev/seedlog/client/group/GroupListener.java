@@ -5,7 +5,9 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** Callbacks of a {@link GroupConsumer}. Records go to its {@code FetchListener}. */
+/**
+ * Receives rebalance and commit events from a {@link GroupConsumer}. Records go to a separate {@code FetchListener}.
+ */
 public interface GroupListener {
 
     /**
@@ -40,7 +42,7 @@ public interface GroupListener {
     /** The member was fenced, or a topic was created again. Other members may already have the partitions. */
     void onLost(GroupGeneration generation, SortedSet<TopicPartition> lost);
 
-    /** Fetching begins at the committed offset; -1 if there is none. */
+    /** Fetching starts at the committed offset; -1 if there is none. */
     void onResumed(GroupGeneration generation, TopicPartition partition, long committed);
 
     /** A commit is sent. The returned listener receives its result. */

@@ -15,7 +15,7 @@ import dev.seedlog.wire.frame.ResponseHandler;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/** A member's side of a group protocol. Both protocols share the state, the generation and the coordinator. */
+/** Base class for the client side of both group protocols. Tracks the member's state, generation and coordinator. */
 abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembership {
 
     private final Owner owner;
@@ -132,7 +132,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
         }
     }
 
-    /** Callbacks of the search for the coordinator. */
+    /** Handles the result of the coordinator lookup. */
     private final class Found implements CoordinatorLookup.Listener {
         @Override
         public void onProgress() {
@@ -148,7 +148,7 @@ abstract sealed class GroupMembership permits ClassicMembership, ConsumerMembers
         }
     }
 
-    /** Waits for the response to the last request. Its content changes nothing. */
+    /** Stops the member when its leave request completes, regardless of the result. */
     private final class LeaveReceiver implements ResponseHandler {
         @Override
         public void onResponse(WireReader body, short version) {

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol of a member with its assignor: {@code group.protocol}, and {@code partition.assignment.strategy} or
- * {@code group.remote.assignor}.
+ * A combination of group protocol and assignor. Corresponds to Kafka's {@code group.protocol} together with
+ * {@code partition.assignment.strategy} or {@code group.remote.assignor}.
  */
 public enum GroupProtocol {
     /** Classic and eager: members revoke all partitions before a rebalance. Topics are divided into ranges. */

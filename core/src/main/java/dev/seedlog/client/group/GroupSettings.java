@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  *     ({@code max.poll.interval.ms})
  * @param heartbeatIntervalMs {@code heartbeat.interval.ms} of a classic member; otherwise the coordinator sets it
  * @param protocol the protocol and the assignor
- * @param fromEarliest whether to begin at the earliest record without a committed offset ({@code auto.offset.reset})
- * @param autoCommitIntervalMs {@code auto.commit.interval.ms}; it also commits before each rebalance; 0 disables both
+ * @param fromEarliest whether to start at the earliest record if there is no committed offset
+ *     ({@code auto.offset.reset})
+ * @param autoCommitIntervalMs {@code auto.commit.interval.ms}; the member also commits before each rebalance; 0
+ *     disables both
  */
 public record GroupSettings(String groupId, @Nullable String instanceId, int sessionTimeoutMs, int rebalanceTimeoutMs,
         int heartbeatIntervalMs, GroupProtocol protocol, boolean fromEarliest,

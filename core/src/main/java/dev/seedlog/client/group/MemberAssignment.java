@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * The partitions that the coordinator has assigned to a member, and those that the member owns (KIP-848). The
- * coordinator names topics by id and the consumer by name, so the member owns a partition only once metadata has its
- * id.
+ * Tracks which partitions the coordinator has assigned to a member, and which partitions the member actually owns
+ * (KIP-848). The coordinator identifies topics by id but the consumer uses names, so the member takes ownership of a
+ * partition only after its topic id appears in the client's metadata.
  */
 final class MemberAssignment {
 
@@ -66,7 +66,7 @@ final class MemberAssignment {
         return added;
     }
 
-    /** Whether metadata lacks an assigned topic. */
+    /** Whether an assigned topic is missing from the metadata. */
     boolean hasUnknownTopics() {
         return !assigned.keySet().stream().allMatch(this::isKnown);
     }

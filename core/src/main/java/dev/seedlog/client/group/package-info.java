@@ -1,6 +1,7 @@
 /**
- * The member of a consumer group, with its commits. Begin with {@code GroupConsumer}. {@code ClassicMembership} has the
- * classic protocol with its assignors, and {@code ConsumerMembership} that of KIP-848.
+ * The client side of consumer groups: membership and offset commits. Start reading at {@code GroupConsumer}.
+ * {@code ClassicMembership} implements the classic protocol with client-side assignors, and {@code ConsumerMembership}
+ * implements the KIP-848 protocol.
  */
 @NullMarked
 package dev.seedlog.client.group;

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of an idempotent producer without transactions. Any broker allocates the producer id. The client raises
- * the epoch (KIP-360).
+ * Obtains the producer id and epoch for an idempotent, non-transactional producer. Any broker can allocate the producer
+ * id, and the client bumps the epoch locally (KIP-360).
  */
 final class IdempotentSessions implements ProducerSessions {
 

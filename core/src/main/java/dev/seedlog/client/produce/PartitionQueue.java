@@ -12,17 +12,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of one partition without a final result, in order. A batch is only sent while all batches before it are
- * in flight, so retries keep the order.
+ * The queue of a partition's batches that have no final result yet. A batch is sent only when all earlier batches in
+ * the queue are in flight, so retries preserve ordering.
  *
- * <p>An idempotent producer has only one batch in flight until the current leader has acknowledged a batch of its
- * session, and again after a failed attempt. A leader without state of a producer accepts any first sequence number
- * (KIP-360). If the first batch were lost on the way to a new leader, the second one would be appended without it. An
- * acknowledgement by a former leader proves nothing, because the current one may have an empty log.
+ * <p>An idempotent producer keeps only one batch in flight until the current leader has acknowledged a batch with the
+ * current producer id and epoch, and returns to that limit after a failed attempt. This is because a leader with no
+ * state for a producer accepts any starting sequence number (KIP-360): if the first batch were lost on its way to a new
+ * leader, the second batch would be appended without it. An acknowledgement from a previous leader is not enough,
+ * because the current leader may have an empty log.
  *
- * <p>No batch is sent that is {@code maxInFlight} or more after the oldest one, even if those in between were
- * acknowledged. A leader remembers only the last five batches of a producer, and must still detect a retry of the
- * oldest one.
+ * <p>A batch is never sent {@code maxInFlight} or more positions ahead of the oldest unacknowledged batch, even if the
+ * batches in between have been acknowledged. A leader remembers only a producer's last five batches, and must still be
+ * able to recognize a retry of that oldest batch.
  */
 final class PartitionQueue {
 

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Divides the records of a topic into batches, as Kafka's Java producer does by default. A key selects its partition by
- * its murmur2 hash. Records without a key stay with one partition until they have filled a batch (KIP-794).
+ * Assigns a topic's records to partitions and groups them into batches, like the default partitioner in Kafka's Java
+ * producer. A keyed record's partition is chosen by the murmur2 hash of its key. Records without a key stick to one
+ * partition until they fill a batch (KIP-794).
  */
 public final class Partitioner {
 
@@ -29,7 +30,7 @@ public final class Partitioner {
     private int sticky;
     private int stickyBytes;
 
-    /** A partitioner that begins with a random partition for records without a key. */
+    /** A partitioner that starts with a random partition for records without a key. */
     public Partitioner(String topic, Compression compression, RandomSource random) {
         this(topic, compression, BATCH_BYTES, random);
     }

@@ -34,16 +34,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends batches, and retries them until a broker returns a result. The order within a partition is kept with an
- * idempotent producer or with one batch in flight.
+ * Sends record batches and retries them until a broker returns a final result. Ordering within a partition is
+ * guaranteed if the producer is idempotent or has only one batch in flight.
  *
- * <p>If a broker has lost the state of an idempotent producer (OUT_OF_ORDER_SEQUENCE_NUMBER or UNKNOWN_PRODUCER_ID),
- * the session ends and the sequence numbers are reset (KIP-360). Like Kafka's producer, it then assumes that the
- * rejected batch is not in the log, and sends it again in the next session. Batches that were sent to other partitions
- * and have no result yet never get one.
+ * <p>If a broker has lost an idempotent producer's state (OUT_OF_ORDER_SEQUENCE_NUMBER or UNKNOWN_PRODUCER_ID), the
+ * producer starts a new session, meaning a new producer epoch or id, and resets its sequence numbers (KIP-360). Like
+ * Kafka's producer, it assumes that the rejected batch is not in the log, and resends the batch in the new session.
+ * Unacknowledged batches already sent to other partitions are reported as having an unknown outcome.
  *
- * <p>A {@linkplain ProducerSettings#gapless() gapless} producer splits a batch that is too large for its topic
- * (KIP-126). After a failure it sends no new batch, and the failed batch's partition gets no later record.
+ * <p>A {@linkplain ProducerSettings#gapless() gapless} producer never skips a record. It splits a batch that is too
+ * large for the topic (KIP-126). After a batch fails, it sends no new batches, and no later record is written to the
+ * failed batch's partition.
  */
 public final class Producer {
 
@@ -289,7 +290,7 @@ public final class Producer {
     /**
      * Applies the current leader from an error response (KIP-951).
      *
-     * @return true if the batch can be sent there at once
+     * @return true if the batch can be sent there immediately
      */
     private boolean learnsLeader(ProducerBatch batch, LeaderIdAndEpoch leader, List<NodeEndpoint> endpoints) {
         HostPort address = null;
@@ -348,7 +349,7 @@ public final class Producer {
         }
     }
 
-    /** Begins a session. The sequence numbers of all partitions begin at 0. */
+    /** Starts a session. Sequence numbers restart at 0 for all partitions. */
     public void begin(ProducerSession next) {
         queues.values().forEach(PartitionQueue::removeSent);
         session = next;
@@ -373,7 +374,7 @@ public final class Producer {
         return sent;
     }
 
-    /** A Produce request with at most one batch of each partition. */
+    /** An in-flight Produce request, containing at most one batch per partition. */
     private final class ProduceCall implements ResponseHandler {
 
         private final ClientChannel channel;

@@ -3,10 +3,13 @@ package dev.seedlog.client.produce;
 import dev.seedlog.client.ClientChannel;
 import dev.seedlog.wire.ErrorCode;
 
-/** Callbacks of a {@link Producer}. Each batch, or each part of a split one, ends with one of the last three. */
+/**
+ * Receives events from a {@link Producer}. Every batch, or every part of a split batch, ends with a call to
+ * {@link #onAcked}, {@link #onUnknown} or {@link #onRejected}.
+ */
 public interface ProducerListener {
 
-    /** The producer has a new id or epoch, so its sequence numbers begin at 0 again. */
+    /** The producer has a new id or epoch, so its sequence numbers restart at 0. */
     void onSession(ProducerSession session);
 
     /** A broker rejected the request for a producer id with an error that is not retriable. The producer asks again. */

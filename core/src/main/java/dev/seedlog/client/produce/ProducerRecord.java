@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record to send.
  *
- * @param number the position in the sender's input, by which it recognizes the record in a result
+ * @param number the record's position in the caller's input, which lets the caller match results to records
  * @param partition the partition, or {@link #ANY_PARTITION}
  * @param timestampMs the CreateTime
  * @param key null for none

@@ -1,7 +1,7 @@
 package dev.seedlog.client.produce;
 
 /**
- * The producer id and epoch of a batch. Sequence numbers are counted within a session.
+ * A producer id and epoch, together called a session. Sequence numbers restart with each new session.
  *
  * @param producerId the producer id; -1 without idempotence
  * @param epoch the producer epoch

@@ -5,7 +5,7 @@ import dev.seedlog.client.ClientChannel;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** The source of a producer's sessions. */
+/** Supplies a producer with its producer id and epoch, initially and after a failure. */
 public interface ProducerSessions {
 
     /** Requests a session, for {@link Producer#begin}. */

@@ -9,7 +9,8 @@ package dev.seedlog.client.produce;
  * @param timeoutMs time limit for replication, after which the broker responds with an error
  * @param retryBackoffNanos the first delay of a partition after an error
  * @param deliveryTimeoutNanos {@code delivery.timeout.ms}, or {@link #NEVER}
- * @param gapless whether each partition gets a prefix of its records, see {@link Producer}; needs idempotence
+ * @param gapless whether to stop after a failure instead of leaving a gap in a partition's records (see
+ *     {@link Producer}); requires idempotence
  */
 public record ProducerSettings(short acks, boolean idempotent, int maxInFlight, int timeoutMs,
         long retryBackoffNanos, long deliveryTimeoutNanos, boolean gapless) {

@@ -1,4 +1,7 @@
-/** The idempotent producer. Begin with {@code Producer}; {@code Partitioner} divides records as Kafka does. */
+/**
+ * The producer, with support for idempotence. Start reading at {@code Producer}. {@code Partitioner} assigns records to
+ * partitions in the same way as Kafka.
+ */
 @NullMarked
 package dev.seedlog.client.produce;
 

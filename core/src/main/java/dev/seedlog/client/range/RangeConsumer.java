@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a range of each partition or a number of records, alone or in a group, and then closes. In a group it commits
- * exactly the records that its listener has flushed.
+ * Reads an offset range from each partition, or a given number of records, and then closes. It can run standalone or in
+ * a consumer group. In a group, it commits offsets for exactly the records that the listener has flushed.
  */
 public final class RangeConsumer implements ClosingConsumer {
 
@@ -48,7 +48,7 @@ public final class RangeConsumer implements ClosingConsumer {
     private final SortedSet<TopicPartition> unconfirmed = new TreeSet<>();
     /** The offset of the first record in the current response that the listener did not get, or {@link #NONE}. */
     private long firstSkipped = NONE;
-    /** The partition whose current response lacks the records that the broker has. */
+    /** The partition for which the current response is empty even though the broker has records. */
     private @Nullable TopicPartition withheld;
     private long delivered;
     private long flushed;
@@ -58,9 +58,9 @@ public final class RangeConsumer implements ClosingConsumer {
     private boolean isClosing;
 
     /**
-     * A consumer that begins at once.
+     * Creates a consumer that starts immediately.
      *
-     * @param cluster knows the topics already
+     * @param cluster must already have metadata for the topics
      */
     public RangeConsumer(ShardEnv env, ClusterClient cluster, RangeSettings settings, FetcherSettings fetching,
             RecordReader reader, RangeListener listener) {
@@ -87,7 +87,7 @@ public final class RangeConsumer implements ClosingConsumer {
         }
     }
 
-    /** Delivers no more records. At the end of the turn, the consumer commits and leaves its group. */
+    /** Delivers no more records. At the end of the event loop iteration, the consumer commits and leaves its group. */
     @Override
     public void close() {
         isCloseRequested = true;
@@ -161,7 +161,7 @@ public final class RangeConsumer implements ClosingConsumer {
         }
     }
 
-    /** Callbacks of the fetcher. */
+    /** Delivers fetched records that are within the range, and handles fetch errors. */
     private final class Records implements FetchListener {
 
         @Override
@@ -248,7 +248,7 @@ public final class RangeConsumer implements ClosingConsumer {
         }
     }
 
-    /** Callbacks of the group. */
+    /** Handles group membership events. */
     private final class Membership implements GroupListener {
 
         @Override
@@ -293,7 +293,7 @@ public final class RangeConsumer implements ClosingConsumer {
         }
     }
 
-    /** A commit that covers a number of records. */
+    /** Tracks an offset commit and the number of delivered records that it covers. */
     private final class Commit implements CommitListener {
 
         private final long records;

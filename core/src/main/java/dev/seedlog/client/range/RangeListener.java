@@ -5,7 +5,9 @@ import dev.seedlog.record.RecordReader;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Callbacks of a {@link ClosingConsumer}. A null partition stands for the group. */
+/**
+ * Receives records and events from a {@link ClosingConsumer}. A null partition means that the event concerns the group.
+ */
 public interface RangeListener {
 
     /** A record in the range. The reader is only valid during this call. */
@@ -39,7 +41,7 @@ public interface RangeListener {
      */
     void onStalled(@Nullable TopicPartition partition, ErrorCode error);
 
-    /** An error that retries cannot mend. The consumer closes. */
+    /** Reports a non-retriable error. The consumer then closes. */
     void onFailed(@Nullable TopicPartition partition, ErrorCode error, @Nullable String message);
 
     /**

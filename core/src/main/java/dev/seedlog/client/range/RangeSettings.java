@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that a {@link RangeConsumer} reads.
+ * Specifies which records a {@link RangeConsumer} reads.
  *
  * @param starts the first offset of each partition. In a group, a committed offset takes precedence
  * @param ends the offset after the last record of each partition; empty to read without an end

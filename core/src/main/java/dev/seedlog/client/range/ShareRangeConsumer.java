@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a number of records in a share group, and then closes. It accepts exactly the records that its listener has
- * flushed. Each acquisition uses up one of a record's deliveries, so it acquires no more than that number, and also
- * delivers the records of a fetch that is pending when it closes.
+ * Reads a given number of records in a share group, and then closes. It accepts exactly the records that the listener
+ * has flushed. Acquiring a record uses up one of its delivery attempts, so the consumer never acquires more records
+ * than requested, and it still delivers the records from a fetch that is in flight when it closes.
  */
 public final class ShareRangeConsumer implements ClosingConsumer {
 
     private static final int FETCH_RECORDS = 500;
     private static final int FETCH_BYTES = 8 * 1024 * 1024;
-    /** Near the limit the brokers take turns, so one without records delays the next by this time. */
+    /** Near the record limit, brokers are polled one at a time, so an idle broker delays the next by this long. */
     private static final int MAX_WAIT_MS = 200;
 
     private final ClusterClient cluster;
@@ -45,7 +45,7 @@ public final class ShareRangeConsumer implements ClosingConsumer {
     private boolean isClosing;
 
     /**
-     * The records to read.
+     * Specifies which records to read.
      *
      * @param maxRecords {@link Long#MAX_VALUE} for no limit
      * @param stallNanos the time without progress after which the listener learns of a stall
@@ -53,7 +53,7 @@ public final class ShareRangeConsumer implements ClosingConsumer {
     public record Settings(String groupId, List<String> topics, long maxRecords, long stallNanos) {
     }
 
-    /** A consumer that begins at once. */
+    /** Creates a consumer that starts immediately. */
     public ShareRangeConsumer(ShardEnv env, ClusterClient cluster, Settings settings, RecordReader reader,
             RangeListener listener) {
         this.cluster = cluster;
@@ -115,7 +115,7 @@ public final class ShareRangeConsumer implements ClosingConsumer {
         }
     }
 
-    /** Callbacks of the share consumer. */
+    /** Handles records and events from the share consumer. */
     private final class Deliveries implements ShareListener {
 
         @Override

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the partitions and the group of a consumer that make no progress, once for each stall. It counts ticks of a
- * timer instead of time, so that a turn that blocks in the consumer's listener is no stall.
+ * Reports, once per stall, when a consumer stops making progress on a partition or with its group. The detector counts
+ * timer ticks instead of elapsed time, so that time spent blocked in the consumer's listener is not mistaken for a
+ * stall.
  */
 final class StallDetector {
 

@@ -1,6 +1,6 @@
 /**
- * The logic of the command {@code consume}: {@code RangeConsumer} reads a range of offsets, alone or in a consumer
- * group, and {@code ShareRangeConsumer} reads a number of records in a share group.
+ * Implements the {@code consume} command. {@code RangeConsumer} reads a range of offsets, standalone or in a consumer
+ * group, and {@code ShareRangeConsumer} reads a given number of records in a share group.
  */
 @NullMarked
 package dev.seedlog.client.range;

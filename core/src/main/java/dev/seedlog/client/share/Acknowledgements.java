@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The acknowledgements of a session that were not sent yet. */
+/** Buffers a share session's acknowledgements until they are sent. */
 final class Acknowledgements {
 
     /** The ranges of each partition, by first offset. */

@@ -1,6 +1,9 @@
 package dev.seedlog.client.share;
 
-/** The lock on one delivery of a record. It may be kept beyond the turn, unlike the bytes of the record. */
+/**
+ * A handle for acknowledging one delivery of an acquired record. Unlike the record's bytes, the handle stays valid
+ * after the current event loop iteration.
+ */
 public final class AcquiredRecord {
 
     private final ClientShareSession session;

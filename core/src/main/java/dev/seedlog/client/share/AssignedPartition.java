@@ -3,7 +3,7 @@ package dev.seedlog.client.share;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 
-/** A partition of one topic. A topic that is created again has the same name, but another id. */
+/** A topic partition with its topic id, which distinguishes a recreated topic from an older topic of the same name. */
 public record AssignedPartition(Uuid topicId, TopicPartition name) implements Comparable<AssignedPartition> {
 
     @Override

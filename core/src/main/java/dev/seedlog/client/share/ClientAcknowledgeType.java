@@ -1,6 +1,6 @@
 package dev.seedlog.client.share;
 
-/** The decision of a share consumer on an offset. The order is that of the ids in requests. */
+/** The ways in which a share consumer can acknowledge an offset. Each constant's ordinal is its id on the wire. */
 public enum ClientAcknowledgeType {
     /** The offset has no record. The consumer sends this by itself. */
     GAP,

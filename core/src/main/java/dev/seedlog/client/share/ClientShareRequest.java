@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * A ShareFetch or ShareAcknowledge request. A broker has at most one of a consumer at a time.
+ * A ShareFetch or ShareAcknowledge request. A consumer has at most one such request in flight per broker.
  *
- * @param session the number of its share session, which is unique in the consumer
+ * @param session the share session number, unique within the consumer
  * @param fetched the partitions from which it may acquire records; none in a ShareAcknowledge
- * @param maxRecords the limit of a fetch
- * @param acknowledgements in the order of their offsets
+ * @param maxRecords the maximum number of records to fetch
+ * @param acknowledgements each partition's acknowledgements, in offset order
  */
 public record ClientShareRequest(int brokerId, int session, List<AssignedPartition> fetched, int maxRecords,
         SortedMap<AssignedPartition, List<Range>> acknowledgements) {
 
-    /** Offsets with the same acknowledgement, including the last one. */
+    /** An inclusive range of offsets with the same acknowledgement type. */
     public record Range(long firstOffset, long lastOffset, ClientAcknowledgeType type) {
     }
 

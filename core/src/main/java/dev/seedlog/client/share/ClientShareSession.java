@@ -24,11 +24,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One share session on one connection, with one request at a time. It fetches when all of its records are settled, and
- * that fetch carries the last acknowledgements. Until then it sends ShareAcknowledge, so a renewal never waits.
+ * The client side of a share session, bound to one connection, with one request in flight at a time. The session
+ * fetches again only once every record it holds has been accepted, released or rejected, and that fetch carries the
+ * final acknowledgements. Earlier acknowledgements are sent with ShareAcknowledge, so a lock renewal never waits behind
+ * a fetch.
  *
- * <p>A session is never repaired. After a lost connection or an error of a whole request, the broker may have released
- * its records, so it ends and the consumer opens another one.
+ * <p>A failed session is never resumed. After a disconnect or a top-level error, the broker may already have released
+ * the session's records, so the session ends and the consumer opens a new session.
  */
 final class ClientShareSession {
 
@@ -54,7 +56,7 @@ final class ClientShareSession {
     private boolean isWaiting;
     private boolean hasEnded;
 
-    /** The consumer of a session. */
+    /** The consumer that a session belongs to. */
     interface Owner {
 
         ShareListener listener();
@@ -67,7 +69,7 @@ final class ClientShareSession {
         /** A request to a broker has failed, so its next fetch must wait. */
         void backOff(int brokerId);
 
-        /** No retry can mend this error. */
+        /** Reports a non-retriable error. */
         void fail(ErrorCode error);
     }
 
@@ -133,7 +135,7 @@ final class ClientShareSession {
         }
     }
 
-    /** Ends without a request, and without further callbacks. */
+    /** Ends without a request, and without any more callbacks. */
     void abandon() {
         hasEnded = true;
         isWaiting = false;
@@ -244,7 +246,7 @@ final class ClientShareSession {
                     }
                 }
             }
-            // A broker responds at once to a fetch with a failing partition.
+            // A broker responds immediately to a fetch with a failing partition.
             if (hasError && !hasAcquired) {
                 owner.backOff(brokerId);
             }

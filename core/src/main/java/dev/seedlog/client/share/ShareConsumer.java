@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A member of a share group (KIP-932). It has no positions: the leader of a partition chooses records, and locks them
- * for this member. The application gets each as an {@link AcquiredRecord}, and acknowledges it at once or later:
+ * A member of a share group (KIP-932). Unlike a regular consumer, it does not track positions: the partition leader
+ * chooses records and locks them for this member. The application receives each record as an {@link AcquiredRecord},
+ * and acknowledges it either immediately or later:
  *
  * <pre>{@code
  * public void onRecord(AcquiredRecord acquired, RecordReader record) {
@@ -30,13 +31,14 @@ import java.util.TreeSet;
  * }
  * }</pre>
  *
- * <p>The consumer has a {@link ClientShareSession} with each leader. It fetches again from a broker only after all
- * records from there are accepted, released or rejected, so a slow application holds few locks. Requests leave in a
- * turn of their own, so callbacks may call any method, and the acknowledgements of one turn share a request.
+ * <p>The consumer keeps a {@link ClientShareSession} with each leader. It fetches from a broker again only after all
+ * records from that broker have been accepted, released or rejected, so a slow application holds few locks. Requests
+ * are sent from a separate event loop task. Callbacks can therefore safely call any method, and acknowledgements made
+ * in the same event loop iteration are batched into one request.
  */
 public final class ShareConsumer {
 
-    /** Replaces the listener when the consumer has stopped, because pending requests still complete. */
+    /** A no-op listener that is installed after the consumer stops, because in-flight requests can still complete. */
     private static final class Deaf implements ShareListener {
 
         @Override
@@ -68,7 +70,7 @@ public final class ShareConsumer {
     private SortedSet<AssignedPartition> assigned = new TreeSet<>();
     private int maxRecords;
     private long maxTotalRecords = Long.MAX_VALUE;
-    /** The broker whose turn it is, if the total limit has no room for a fetch from each. */
+    /** The broker to fetch from first when the total record limit is too low to fetch from every broker. */
     private int firstBrokerId;
     private int openedSessions;
     private boolean isClosing;
@@ -221,7 +223,7 @@ public final class ShareConsumer {
         return byLeader;
     }
 
-    /** Callbacks of the sessions. */
+    /** Handles events from the share sessions. */
     private final class Sessions implements ClientShareSession.Owner {
 
         @Override

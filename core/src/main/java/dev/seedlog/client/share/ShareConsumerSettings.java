@@ -1,7 +1,8 @@
 package dev.seedlog.client.share;
 
 /**
- * The settings of a share consumer. The group's settings on the broker decide on locks, isolation and the first offset.
+ * Share consumer settings. Record locks, the isolation level and the initial offset are controlled by the group's
+ * config on the broker.
  *
  * @param maxRecords the records to acquire from one broker at a time ({@code max.poll.records})
  * @param isRecordLimit whether that limit is strict, or may be exceeded up to the end of a batch ({@code

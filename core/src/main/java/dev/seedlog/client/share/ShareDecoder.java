@@ -15,9 +15,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the acquired records among the batches of one partition in a ShareFetch response. The batches are whole, so
- * they may have records of other members. An acquired offset without a record, such as that of a transaction marker or
- * of a compacted record, is a gap: the start offset passes it only after an acknowledgement.
+ * Extracts the acquired records from one partition's batches in a ShareFetch response. The broker sends complete
+ * batches, so they may include records acquired by other members. An acquired offset that has no record, such as a
+ * transaction marker or a compacted record, is a gap. Gaps must also be acknowledged before the share partition's start
+ * offset can advance past them.
  */
 final class ShareDecoder {
 
@@ -27,7 +28,7 @@ final class ShareDecoder {
     /** The offset after the last one that the sink got. */
     private long nextOffset;
 
-    /** Receives each acquired offset once, in their order. */
+    /** Receives each acquired offset exactly once, in offset order. */
     interface Sink {
 
         /** The reader is at an acquired record. */

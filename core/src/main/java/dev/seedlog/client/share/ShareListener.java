@@ -5,10 +5,10 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.SortedSet;
 
 /**
- * Callbacks of a {@link ShareConsumer}. Each request causes {@link #onSent}, then {@link #onAcknowledged} for each of
- * its partitions with acknowledgements, then {@link #onRecord} for each record, and at last {@link #onCompleted}. A
- * request without a response has the error NETWORK_EXCEPTION; {@link ClientShareRequest#isRejection} classifies the
- * others.
+ * Receives records and events from a {@link ShareConsumer}. Each request triggers {@link #onSent}, then
+ * {@link #onAcknowledged} for each partition with acknowledgements, then {@link #onRecord} for each record, and finally
+ * {@link #onCompleted}. A request that gets no response is reported as NETWORK_EXCEPTION. For other errors,
+ * {@link ClientShareRequest#isRejection} tells whether the request definitely had no effect.
  */
 public interface ShareListener {
 
@@ -32,7 +32,7 @@ public interface ShareListener {
     default void onAcknowledged(ClientShareRequest request, AssignedPartition partition, ErrorCode error) {
     }
 
-    /** A request has ended, with the error of the whole request. */
+    /** Called when a request completes, with its top-level error code. */
     default void onCompleted(ClientShareRequest request, ErrorCode error) {
     }
 

@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeats of a member of a share group. Members share partitions, so an assignment takes effect at once, without
- * a revocation. A fenced member joins again with the same id, and keeps its share sessions.
+ * Maintains share group membership by sending heartbeats. Members can share partitions, so a new assignment takes
+ * effect immediately, with no revocation step. A fenced member rejoins with the same member id and keeps its share
+ * sessions.
  */
 final class ShareMembership {
 
@@ -179,7 +180,7 @@ final class ShareMembership {
         }
     }
 
-    /** Callbacks of the search for the coordinator. */
+    /** Handles the result of the coordinator lookup. */
     private final class Search implements CoordinatorLookup.Listener {
 
         @Override

@@ -28,16 +28,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transforms records from topic to topic exactly once. A member of a group fetches the input. A transactional producer
- * sends the output and commits the offsets of the input in one transaction (KIP-447).
+ * A consume-transform-produce loop with exactly-once semantics. A group consumer fetches the input, and a transactional
+ * producer writes the output and commits the input offsets in the same transaction (KIP-447).
  *
- * <p>Each transaction consumes all records that were fetched since the last one began. After an aborted transaction the
- * fetched records are dropped, and the consumer seeks to its committed offsets. Records of partitions that a rebalance
- * revokes are dropped, too. If their transaction is still open, either it commits before the next owner reads the
- * offsets, or the group coordinator rejects the offsets of the earlier generation.
+ * <p>Each transaction covers all records fetched since the previous transaction started. After an abort, buffered
+ * records are dropped and the consumer seeks back to its committed offsets. Buffered records from partitions revoked in
+ * a rebalance are also dropped. If a transaction covering a revoked partition is still open, either it commits before
+ * the new owner reads the offsets, or the group coordinator rejects its offsets as belonging to an old generation.
  *
- * <p>With the consumer protocol, a member can lose a partition and get it back in the same epoch. The open transaction
- * may then commit after the consumer has fetched the offset, so the consumer seeks again.
+ * <p>With the KIP-848 protocol, a member can lose a partition and regain it within the same epoch. The open transaction
+ * may then commit after the consumer has already fetched the committed offset, so in that case the consumer seeks again
+ * after the commit.
  */
 public final class ConsumeTransformProduce {
 
@@ -51,12 +52,12 @@ public final class ConsumeTransformProduce {
     private boolean stopped;
 
     /**
-     * The settings of the parts.
+     * The consumer and producer settings.
      *
-     * @param group the group, which must not commit automatically
-     * @param fetching the fetcher, which should read committed records only
-     * @param sending the batches
-     * @param transaction the transactions
+     * @param group the group settings, which must disable auto-commit
+     * @param fetching the fetch settings, which should use read_committed isolation
+     * @param sending the producer settings
+     * @param transaction the transaction settings
      */
     public record Settings(GroupSettings group, FetcherSettings fetching, ProducerSettings sending,
             TransactionSettings transaction) {
@@ -70,7 +71,7 @@ public final class ConsumeTransformProduce {
     }
 
     /**
-     * A record of the output.
+     * An output record.
      *
      * @param partition the partition of the record
      * @param key the key
@@ -88,17 +89,17 @@ public final class ConsumeTransformProduce {
     public record Consumed(long first, long next) {
     }
 
-    /** Transforms records, and receives the events of all parts. */
+    /** The application logic, which transforms records and receives consumer, producer and transaction events. */
     public interface Application extends GroupListener, FetchListener, ProducerListener, TransactionListener {
 
         /** Transforms a record, which is only valid during this call. */
         List<Output> transform(TopicPartition partition, RecordReader record);
 
-        /** A transaction begins with these batches. */
+        /** Called when a transaction starts, with its input offsets and output batches. */
         void onBegin(SortedMap<TopicPartition, Consumed> consumed, List<ProducerBatch> batches);
     }
 
-    /** The fetched records of a partition that no transaction has consumed. */
+    /** The transformed records from one input partition that are waiting for the next transaction. */
     private static final class Input {
         private final long first;
         private final List<Output> outputs = new ArrayList<>();
@@ -122,7 +123,7 @@ public final class ConsumeTransformProduce {
                 application, new Transactions());
     }
 
-    /** Begins to read topics. */
+    /** Starts consuming the given topics. */
     public void subscribe(List<String> topics) {
         consumer.subscribe(topics);
     }
@@ -186,7 +187,7 @@ public final class ConsumeTransformProduce {
         partitions.forEach(fetched::remove);
     }
 
-    /** Handles the events of the group. */
+    /** Handles group membership events. */
     private final class Members implements GroupListener {
         @Override
         public void onAssigned(GroupGeneration generation, SortedSet<TopicPartition> owned,

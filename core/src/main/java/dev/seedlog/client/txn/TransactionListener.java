@@ -2,7 +2,7 @@ package dev.seedlog.client.txn;
 
 import dev.seedlog.wire.ErrorCode;
 
-/** Callbacks of a {@link TransactionalProducer}. */
+/** Receives transaction outcomes and errors from a {@link TransactionalProducer}. */
 public interface TransactionListener {
 
     /** A transaction may begin. */

@@ -38,7 +38,7 @@ final class TransactionOffsets {
     /** Whether a request of this transaction got no response, because its connection was lost. */
     private boolean isUncertain;
 
-    /** Callbacks to the transaction. */
+    /** Callbacks to the transactional producer. */
     interface Owner {
 
         /** The next step may be possible. */

@@ -4,7 +4,7 @@ import dev.seedlog.client.ClientChannel;
 import dev.seedlog.client.ClusterClient;
 import dev.seedlog.wire.Api;
 
-/** The versions of the transaction protocol. Brokers distinguish them by the versions of the requests. */
+/** The transaction protocol versions. A broker infers the protocol version from the request versions. */
 enum TransactionVersion {
 
     /** The producer adds partitions and groups to the transaction. The epoch stays the same. */

@@ -35,15 +35,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends records, and commits the offsets of a consumer, in transactions (KIP-98).
+ * Writes records and commits consumer offsets atomically, in transactions (KIP-98).
  *
- * <p>Each transaction uses the protocol version that the feature {@code transaction.version} selects when it begins.
- * Only one request at a time is in flight to the transaction coordinator, so EndTxn cannot overtake AddPartitionsToTxn.
- * Requests without a response are sent again, because coordinators recognize repetitions.
+ * <p>Each transaction uses the protocol version selected by the {@code transaction.version} feature at the time the
+ * transaction starts. Only one request to the transaction coordinator is in flight at a time, so EndTxn cannot overtake
+ * AddPartitionsToTxn. Requests that get no response are retried, which is safe because the coordinator detects
+ * duplicates.
  *
- * <p>If a batch or the offsets fail, the transaction can only be aborted. If the producer was fenced, the coordinator
- * returns that error to the abort. An abort does not wait for batches in flight, because brokers reject late ones. With
- * protocol V1 the producer then needs a new epoch: it does not know the next sequence number (KIP-360).
+ * <p>If a batch or an offset commit fails, the transaction can only be aborted. If the producer has been fenced, it
+ * finds out from the coordinator's response to the abort. An abort does not wait for in-flight batches, because brokers
+ * reject batches that arrive late. With protocol V1, the producer must then bump its epoch, because it no longer knows
+ * the next sequence number (KIP-360).
  */
 public final class TransactionalProducer {
 
@@ -273,7 +275,7 @@ public final class TransactionalProducer {
         listener.onStopped(why, mayBeCommitted);
     }
 
-    /** Builds a request in a version. */
+    /** Builds a request for a given API version. */
     @FunctionalInterface
     private interface Request {
         WireMessage build(short version);
@@ -292,7 +294,7 @@ public final class TransactionalProducer {
         }
     }
 
-    /** Handles the results of the offsets. */
+    /** Handles the results of transactional offset commits. */
     private final class Offsets implements TransactionOffsets.Owner {
         @Override
         public void advance() {
@@ -344,7 +346,7 @@ public final class TransactionalProducer {
         }
     }
 
-    /** The sessions of the producer, which the coordinator allocates. */
+    /** Supplies the underlying producer with the producer id and epoch that the transaction coordinator assigns. */
     private final class Sessions implements ProducerSessions {
         @Override
         public void request() {
@@ -505,7 +507,7 @@ public final class TransactionalProducer {
         }
     }
 
-    /** Handles an EndTxn response. With protocol V2 it contains the next session. */
+    /** Handles an EndTxn response. With protocol V2 it contains the next producer id and epoch. */
     private final class Ended extends Receiver {
         @LateInit
         private ProducerSession next;

@@ -1,6 +1,6 @@
 /**
- * Transactions. {@code TransactionalProducer} sends in them, and {@code ConsumeTransformProduce} transforms records
- * from topic to topic exactly once.
+ * Transactional clients. {@code TransactionalProducer} writes records in transactions, and
+ * {@code ConsumeTransformProduce} uses it to process records from input to output topics with exactly-once semantics.
  */
 @NullMarked
 package dev.seedlog.client.txn;

@@ -47,9 +47,9 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs what clients do first: it creates a topic, produces a record, consumes it in a group and commits the offset. The
- * launcher runs it while it creates the class data archive, so that the archive contains the classes for the first
- * client.
+ * Performs a typical client's first operations: it creates a topic, produces a record, consumes the record in a group
+ * and commits the offset. The launcher runs this workload while building the class data sharing (CDS) archive, so that
+ * the archive includes the classes needed to serve the first real client.
  */
 public final class ClassWarmUp implements NodeProgram {
 
@@ -87,7 +87,7 @@ public final class ClassWarmUp implements NodeProgram {
         return new Shard(env, control);
     }
 
-    /** The only shard. */
+    /** Runs the warm-up workload on a single event loop. */
     private final class Shard implements ShardProgram, ProducerListener, GroupListener, FetchListener, CommitListener {
 
         private final ShardEnv env;

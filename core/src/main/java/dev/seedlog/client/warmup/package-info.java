@@ -1,4 +1,4 @@
-/** A short workload of the other clients, which loads the classes of a node's request paths. */
+/** A short client workload that makes a node load the classes on its request paths. */
 @NullMarked
 package dev.seedlog.client.warmup;
 

@@ -111,7 +111,7 @@ final class DescribeClientQuotasHandler {
                 .build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(DescribeClientQuotasRequest request, short version, ErrorCode error) {
         return failed(Rejection.of(error));
     }

@@ -189,7 +189,7 @@ final class DescribeConfigsHandler {
                 .resourceName(resource.resourceName()).errorCode(error.code()).errorMessage(message).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(DescribeConfigsRequest request, short version, ErrorCode error) {
         return DescribeConfigsResponse.builder()
                 .results(request.resources().stream().map(resource -> DescribeConfigsResponse.DescribeConfigsResult

@@ -118,7 +118,7 @@ final class DescribeTopicPartitionsHandler {
                 .topicAuthorizedOperations(AuthorizedOperations.onTopic(true)).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(DescribeTopicPartitionsRequest request, short version, ErrorCode error) {
         return DescribeTopicPartitionsResponse.builder()
                 .topics(request.topics().stream()

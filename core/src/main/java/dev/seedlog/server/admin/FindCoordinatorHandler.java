@@ -124,7 +124,7 @@ final class FindCoordinatorHandler {
                 .errorCode(error.code()).errorMessage(message).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(FindCoordinatorRequest request, short version, ErrorCode error) {
         return version < FIRST_VERSION_WITH_MANY_KEYS
                 ? FindCoordinatorResponse.builder().errorCode(error.code()).errorMessage(error.message())

@@ -156,7 +156,7 @@ final class MetadataHandler {
                 .offlineReplicas(ClusterNodes.offlineReplicas(image, listener, partition)).build();
     }
 
-    /** The response if the whole request fails. Older versions only have an error for each topic. */
+    /** The response if the entire request fails. Older versions only have an error for each topic. */
     static @Nullable WireMessage failed(MetadataRequest request, short version, ErrorCode error) {
         if (request.topics() == null || request.topics().isEmpty()) {
             return version < FIRST_VERSION_WITH_ERROR ? null : MetadataResponse.ofError(error);

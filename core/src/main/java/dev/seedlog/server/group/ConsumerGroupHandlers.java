@@ -106,7 +106,7 @@ final class ConsumerGroupHandlers {
                 .errorCode(rejection.error().code()).errorMessage(rejection.message()).build();
     }
 
-    /** The response if a whole ConsumerGroupDescribe request fails. */
+    /** The response if an entire ConsumerGroupDescribe request fails. */
     private static WireMessage describeFailed(ConsumerGroupDescribeRequest request, short version, ErrorCode error) {
         return described(request.groupIds().stream().map(id -> notDescribed(id, Rejection.of(error))).toList());
     }

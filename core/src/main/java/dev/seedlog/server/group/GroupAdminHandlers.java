@@ -152,14 +152,14 @@ public final class GroupAdminHandlers {
         responses.allAsked();
     }
 
-    /** The response if a whole DescribeGroups request fails. */
+    /** The response if an entire DescribeGroups request fails. */
     static WireMessage describeFailed(DescribeGroupsRequest request, short version, ErrorCode error) {
         return DescribeGroupsResponse.builder().groups(request.groups().stream().map(
                 group -> DescribeGroupsResponse.DescribedGroup.builder().groupId(group).errorCode(error.code()).build())
                 .toList()).build();
     }
 
-    /** The response if a whole DeleteGroups request fails. */
+    /** The response if an entire DeleteGroups request fails. */
     static WireMessage deleteFailed(DeleteGroupsRequest request, short version, ErrorCode error) {
         return DeleteGroupsResponse.builder()
                 .results(request.groupsNames().stream()

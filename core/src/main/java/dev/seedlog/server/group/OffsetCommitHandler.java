@@ -146,7 +146,7 @@ public final class OffsetCommitHandler {
         }
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(OffsetCommitRequest request, short version, ErrorCode error) {
         List<OffsetCommitResponse.OffsetCommitResponseTopic> topics = new ArrayList<>();
         for (OffsetCommitRequest.OffsetCommitRequestTopic topic : request.topics()) {

@@ -201,7 +201,7 @@ public final class OffsetFetchHandler {
         return rejection.error() == ErrorCode.COORDINATOR_NOT_AVAILABLE ? ErrorCode.NOT_COORDINATOR : rejection.error();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static @Nullable WireMessage failed(OffsetFetchRequest request, short version, ErrorCode error) {
         if (version < FIRST_VERSION_WITH_ERROR) {
             return requireNonNull(request.topics()).isEmpty() ? null

@@ -158,7 +158,7 @@ final class TxnOffsetCommitHandler {
                 .errorCode(error).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(TxnOffsetCommitRequest request, short version, ErrorCode error) {
         List<TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic> topics = new ArrayList<>(request.topics().size());
         for (TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic topic : request.topics()) {

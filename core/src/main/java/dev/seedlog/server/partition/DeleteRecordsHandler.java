@@ -96,7 +96,7 @@ public final class DeleteRecordsHandler {
         return DeleteRecordsResponse.builder().topics(topics).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(DeleteRecordsRequest request, short version, ErrorCode error) {
         List<DeleteRecordsResponse.DeleteRecordsTopicResult> topics = new ArrayList<>();
         for (DeleteRecordsRequest.DeleteRecordsTopic topic : request.topics()) {

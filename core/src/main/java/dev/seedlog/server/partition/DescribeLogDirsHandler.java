@@ -126,7 +126,7 @@ public final class DescribeLogDirsHandler {
         return false;
     }
 
-    /** The response if the whole request fails. Before version 3, a client without permission gets an empty list. */
+    /** The response if the entire request fails. Before version 3, a client without permission gets an empty list. */
     static @Nullable WireMessage failed(DescribeLogDirsRequest request, short version, ErrorCode error) {
         if (version >= FIRST_VERSION_WITH_ERROR) {
             return DescribeLogDirsResponse.ofError(error);

@@ -76,7 +76,7 @@ public final class DescribeProducersHandler {
                 .errorCode(error.code()).errorMessage(message).activeProducers(producers).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(DescribeProducersRequest request, short version, ErrorCode error) {
         List<DescribeProducersResponse.TopicResponse> topics = new ArrayList<>();
         for (DescribeProducersRequest.TopicRequest topic : request.topics()) {

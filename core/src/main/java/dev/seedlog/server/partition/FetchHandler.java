@@ -168,7 +168,7 @@ public final class FetchHandler {
         return endpoints;
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     public static @Nullable WireMessage failed(FetchRequest request, short version, ErrorCode error) {
         return version < FIRST_VERSION_WITH_ERROR ? null : FetchResponse.ofError(error);
     }

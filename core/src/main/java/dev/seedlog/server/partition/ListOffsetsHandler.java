@@ -324,7 +324,7 @@ public final class ListOffsetsHandler {
                 .leaderEpoch(version < FIRST_VERSION_WITH_EPOCH ? NO_EPOCH : found.leaderEpoch()).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(ListOffsetsRequest request, short version, ErrorCode error) {
         List<ListOffsetsResponse.ListOffsetsTopicResponse> topics = new ArrayList<>();
         for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {

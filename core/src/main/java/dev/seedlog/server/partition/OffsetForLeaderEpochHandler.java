@@ -52,7 +52,7 @@ public final class OffsetForLeaderEpochHandler {
                 .errorCode(error.code()).leaderEpoch(end.epoch()).endOffset(end.endOffset()).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(OffsetForLeaderEpochRequest request, short version, ErrorCode error) {
         List<OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult> topics = new ArrayList<>();
         for (OffsetForLeaderEpochRequest.OffsetForLeaderTopic topic : request.topics()) {

@@ -277,7 +277,7 @@ final class ProduceHandler {
         }
     }
 
-    /** The response if the whole request fails; null with acks=0. */
+    /** The response if the entire request fails; null with acks=0. */
     static @Nullable WireMessage failed(ProduceRequest request, short version, ErrorCode error) {
         List<ProduceResponse.TopicProduceResponse> topics = new ArrayList<>();
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {

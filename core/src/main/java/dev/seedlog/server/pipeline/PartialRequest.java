@@ -17,7 +17,7 @@ public final class PartialRequest {
     /**
      * Calls a handler.
      *
-     * @param complete returns the response to the whole request; null closes the connection
+     * @param complete returns the response to the entire request; null closes the connection
      */
     @SuppressWarnings("unchecked")
     public static <Q extends WireMessage, A extends WireMessage> void handle(

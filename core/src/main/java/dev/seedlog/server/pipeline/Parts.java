@@ -24,7 +24,7 @@ public final class Parts<Q> {
         this.only = only;
     }
 
-    /** One shard gets the whole request. */
+    /** One shard gets the entire request. */
     public static <Q> Parts<Q> whole(Q request, int shard) {
         return new Parts<>(List.of(request), new int[0], shard);
     }
@@ -39,7 +39,7 @@ public final class Parts<Q> {
         return new Parts<>(Collections.unmodifiableList(new ArrayList<>(byShard)), owners, SEVERAL);
     }
 
-    /** Whether one shard gets the whole request. */
+    /** Whether one shard gets the entire request. */
     public boolean isWhole() {
         return only != SEVERAL;
     }
@@ -52,7 +52,7 @@ public final class Parts<Q> {
         return byShard.get(shard);
     }
 
-    /** The shard that gets the whole request. */
+    /** The shard that gets the entire request. */
     public int only() {
         return only;
     }

@@ -103,7 +103,7 @@ final class TokenVerifier {
     }
 
     /**
-     * The reason without the token, which is a secret. The library quotes the whole token unless its signature is
+     * The reason without the token, which is a secret. The library quotes the entire token unless its signature is
      * valid.
      */
     private static String reason(Exception e) {

@@ -22,7 +22,7 @@ public record Permission<Q>(AclOperation operation, ResourceType resourceType,
     /** The name of the resource with type {@link ResourceType#CLUSTER}. */
     public static final String CLUSTER_NAME = AclResource.CLUSTER_NAME;
 
-    /** Whether a missing permission rejects the whole request. */
+    /** Whether a missing permission rejects the entire request. */
     public boolean isOfWholeRequest() {
         return resourceName != null;
     }

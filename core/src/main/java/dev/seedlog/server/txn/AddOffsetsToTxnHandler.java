@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * Handles AddOffsetsToTxn, versions 0 to 4: adds a group's {@code __consumer_offsets} partition to a transaction.
- * Version 2 added PRODUCER_FENCED (KIP-588), version 4 TRANSACTION_ABORTABLE (KIP-890).
+ * Version 2 added PRODUCER_FENCED (KIP-588), and version 4 added TRANSACTION_ABORTABLE (KIP-890).
  */
 public final class AddOffsetsToTxnHandler {
 

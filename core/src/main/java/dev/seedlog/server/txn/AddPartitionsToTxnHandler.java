@@ -152,7 +152,7 @@ public final class AddPartitionsToTxnHandler {
         return results;
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(AddPartitionsToTxnRequest request, short version, ErrorCode error) {
         return version < FIRST_VERSION_OF_MANY
                 ? AddPartitionsToTxnResponse.builder()

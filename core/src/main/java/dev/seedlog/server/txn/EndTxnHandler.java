@@ -12,8 +12,9 @@ import dev.seedlog.wire.message.EndTxnRequest;
 import dev.seedlog.wire.message.EndTxnResponse;
 
 /**
- * Handles EndTxn, versions 0 to 5: commits or aborts a transaction. Version 2 added PRODUCER_FENCED (KIP-588), version
- * 4 TRANSACTION_ABORTABLE. With version 5, the client gets a new producer epoch for the next transaction (KIP-890).
+ * Handles EndTxn, versions 0 to 5: commits or aborts a transaction. Version 2 added PRODUCER_FENCED (KIP-588), and
+ * version 4 added TRANSACTION_ABORTABLE. With version 5, the client gets a new producer epoch for the next transaction
+ * (KIP-890).
  */
 public final class EndTxnHandler {
 

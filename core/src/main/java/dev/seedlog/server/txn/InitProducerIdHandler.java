@@ -16,11 +16,11 @@ import dev.seedlog.wire.message.InitProducerIdRequest;
 import dev.seedlog.wire.message.InitProducerIdResponse;
 
 /**
- * Handles InitProducerId, versions 0 to 5. Without a transactional id, the producer gets a new producer id (KIP-98).
- * With one, it takes over the id and fences earlier producers. Since version 3, a producer can send its id and epoch to
- * get the next epoch (KIP-360). Version 4 added PRODUCER_FENCED.
+ * Handles InitProducerId, versions 0 to 5. A producer without a transactional id gets a new producer id (KIP-98). A
+ * transactional producer takes over its transactional id and fences earlier producers. From version 3, a producer can
+ * send its current id and epoch to request an epoch bump (KIP-360). Version 4 added PRODUCER_FENCED.
  *
- * <p>Gaps: two-phase commit (KIP-939) needs version 6, which is not stable.
+ * <p>Two-phase commit (KIP-939) is not supported, because it requires version 6, which is not yet stable.
  */
 public final class InitProducerIdHandler {
 

@@ -8,7 +8,7 @@ import dev.seedlog.wire.message.ListTransactionsResponse;
 import java.util.Collections;
 import java.util.List;
 
-/** Splits ListTransactions: every shard returns its transactions. */
+/** Sends ListTransactions to every shard and merges the results. */
 final class ListTransactionsSplitter implements Splitter<ListTransactionsRequest, ListTransactionsResponse> {
 
     @Override

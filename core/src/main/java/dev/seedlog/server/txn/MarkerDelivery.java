@@ -22,17 +22,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Writes the markers of prepared transactions to their partitions, which is the second phase of their commit or abort.
- * After the last marker the coordinator completes the transaction.
+ * Writes the markers of prepared transactions to their partitions, which is the second phase of a commit or abort. Once
+ * the last marker is written, the coordinator completes the transaction.
  *
- * <p>The outcome is committed before any marker leaves, so this phase cannot fail; it can only be late. A marker is
- * sent until it is written, or until its topic is deleted. This class stores no progress: after a failover, the next
- * coordinator finds the prepared transaction in its log, and sends all markers again.
+ * <p>The outcome is committed to the transaction log before any marker is sent, so this phase can be delayed but cannot
+ * fail. Each marker is retried until it is written or its topic is deleted. Progress is not persisted: after a
+ * failover, the new coordinator finds the prepared transaction in its log and resends all markers.
  *
- * <p>A marker carries the coordinator's epoch. A partition that has seen a later one rejects it, because a deposed
- * coordinator could otherwise end the producer's next transaction.
+ * <p>Each marker carries the coordinator epoch. A partition that has seen a higher coordinator epoch rejects the
+ * marker, because a deposed coordinator could otherwise end the producer's next transaction.
  *
- * <p>All markers of a turn for the same leader share a request.
+ * <p>Markers for the same leader in the same event loop iteration are batched into one request.
  */
 final class MarkerDelivery {
 
@@ -65,7 +65,7 @@ final class MarkerDelivery {
         this.retry = env.timers().create("transaction markers again", this::retry);
     }
 
-    /** Creates the sender of one machine. */
+    /** Creates the marker sender for one coordinator's state machine. */
     MarkerSender newSender() {
         Set<PendingMarkers> pending = new LinkedHashSet<>();
         return new MarkerSender() {

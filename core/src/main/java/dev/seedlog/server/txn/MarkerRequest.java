@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The markers in one request to a broker. */
+/** Builds one WriteTxnMarkers request for a broker, and applies the response to the transactions involved. */
 final class MarkerRequest {
 
     private static final byte TRANSACTION_V2 = 2;

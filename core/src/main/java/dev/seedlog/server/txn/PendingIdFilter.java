@@ -11,8 +11,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Responds to ListTransactions with the transactional ids that match its pattern. Any client can choose a costly
- * pattern, so the ids are matched within the {@link TurnBudget}.
+ * Filters a ListTransactions response by the request's transactional id pattern. Any client can send an expensive
+ * pattern, so matching is spread over event loop iterations, within the {@link TurnBudget}.
  */
 final class PendingIdFilter implements TurnBudget.Task {
 

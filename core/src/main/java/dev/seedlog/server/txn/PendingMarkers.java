@@ -9,7 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The pending markers of one transaction. A marker is due until it is in a request, and again if the request fails. */
+/**
+ * Tracks which of a transaction's markers have not been written yet. A marker is "due" until it is added to a request,
+ * and becomes due again if that request fails.
+ */
 final class PendingMarkers {
 
     /** All pending markers of the coordinator; empty after the coordinator is replaced. */

@@ -8,7 +8,7 @@ import dev.seedlog.wire.message.AllocateProducerIdsResponse;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/** The producer ids of a shard. The controller allocates them in blocks (KIP-730). */
+/** Hands out producer ids on a shard, from blocks that the controller allocates (KIP-730). */
 public final class ProducerIdBlocks implements ProducerIds {
 
     private static final int MAX_WAITING = 10_000;

@@ -21,11 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Serves the administration of transactions (KIP-664):
+ * Handles the transaction admin APIs (KIP-664):
+ *
  * <ul>
  * <li>DescribeTransactions, version 0.
- * <li>ListTransactions, versions 0 to 2. Version 1 filters by duration (KIP-994), version 2 by a regular expression
- *     for transactional ids (KIP-1152).
+ * <li>ListTransactions, versions 0 to 2. Version 1 filters by duration (KIP-994), and version 2 filters by a regular
+ *     expression for transactional ids (KIP-1152).
  * </ul>
  */
 public final class TransactionAdminHandlers {
@@ -117,7 +118,7 @@ public final class TransactionAdminHandlers {
         return ListTransactionsResponse.builder().transactionStates(states).build();
     }
 
-    /** The response if a whole DescribeTransactions request fails. */
+    /** The response if an entire DescribeTransactions request fails. */
     static WireMessage describeFailed(DescribeTransactionsRequest request, short version, ErrorCode error) {
         return DescribeTransactionsResponse.builder().transactionStates(request.transactionalIds().stream()
                 .map(transactionalId -> notDescribed(transactionalId, error)).toList()).build();

@@ -25,7 +25,10 @@ import dev.seedlog.wire.message.ListTransactionsResponse;
 import dev.seedlog.wire.message.WriteTxnMarkersRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of producer ids and transactions. The shard of the transaction coordinator handles all but the markers. */
+/**
+ * Registers the producer id and transaction APIs. Transactional requests are routed to the transaction coordinator's
+ * shard, except for WriteTxnMarkers, which goes to the shards that own the partitions.
+ */
 final class TransactionApis {
 
     private TransactionApis() {

@@ -2,7 +2,7 @@ package dev.seedlog.server.txn;
 
 import dev.seedlog.wire.ErrorCode;
 
-/** Converts the errors of transaction coordinators for old clients. */
+/** Translates transaction coordinator errors into error codes that older clients understand. */
 final class TransactionErrors {
 
     private TransactionErrors() {

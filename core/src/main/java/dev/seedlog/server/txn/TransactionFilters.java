@@ -19,7 +19,7 @@ import dev.seedlog.wire.message.ListTransactionsResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The checks of producers and transactions. */
+/** Authorization filters for the producer id and transaction APIs. */
 public final class TransactionFilters {
 
     /** A producer without transactions needs IDEMPOTENT_WRITE on the cluster, or WRITE on any topic (KIP-679). */

@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Coordinates the transactions in the partitions of {@code __transaction_state} that a shard leads, and allocates
+ * Runs the transaction coordinators for the {@code __transaction_state} partitions that a shard leads, and allocates
  * producer ids.
  */
 public final class TransactionService implements BrokerService {

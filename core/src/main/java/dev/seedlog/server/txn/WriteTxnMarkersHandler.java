@@ -38,9 +38,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Handles WriteTxnMarkers, versions 1 and 2: writes the markers that end transactions in partitions. Version 2 has the
- * transaction version (KIP-1228). The response waits until the markers are committed. Markers for {@code
- * __consumer_offsets} go through the group coordinator, which applies the offsets.
+ * Handles WriteTxnMarkers, versions 1 and 2: appends commit or abort markers to partitions. Version 2 adds the
+ * transaction version (KIP-1228). The response waits until the markers are committed. Markers for
+ * {@code __consumer_offsets} go through the group coordinator, which applies or discards the transaction's pending
+ * offsets.
  */
 final class WriteTxnMarkersHandler {
 
@@ -88,7 +89,7 @@ final class WriteTxnMarkersHandler {
         errors.allAsked();
     }
 
-    /** The results of the markers, and the partitions that are not finished. */
+    /** Waits for the appended markers to be replicated, and then reports each partition's result. */
     private static final class Written {
         private final List<PendingProduce.Part> parts = new ArrayList<>();
         private final List<Reply<ErrorCode>> replies = new ArrayList<>();
@@ -147,7 +148,7 @@ final class WriteTxnMarkersHandler {
         return WriteTxnMarkersResponse.builder().markers(markers).build();
     }
 
-    /** The response if the whole request fails. */
+    /** The response if the entire request fails. */
     static WireMessage failed(WriteTxnMarkersRequest request, short version, ErrorCode error) {
         return response(request, () -> error);
     }

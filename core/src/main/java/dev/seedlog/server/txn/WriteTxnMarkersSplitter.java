@@ -22,11 +22,11 @@ final class WriteTxnMarkersSplitter
         extends TopicSplitter<WriteTxnMarkersRequest, MarkedTopic, Integer,
                 WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
 
-    /** A topic of a marker. */
+    /** A topic in the request, paired with the marker to write to it. */
     record MarkedTopic(WritableTxnMarker marker, WritableTxnMarkerTopic topic) {
     }
 
-    /** The results of a topic. */
+    /** One topic's results for one producer. */
     record MarkedTopicResult(long producerId, WritableTxnMarkerTopicResult topic) {
     }
 
@@ -34,7 +34,7 @@ final class WriteTxnMarkersSplitter
         super(new InRequest(), new InResponse());
     }
 
-    /** The topics of all markers of a request. */
+    /** Presents the topics of all markers in a request as one flat list. */
     private static final class InRequest implements RequestTopics<WriteTxnMarkersRequest, MarkedTopic, Integer> {
 
         @Override
@@ -76,7 +76,7 @@ final class WriteTxnMarkersSplitter
         }
     }
 
-    /** The topics of all producers of a response. */
+    /** Presents the topic results of all producers in a response as one flat list. */
     private static final class InResponse
             implements ResponseTopics<WriteTxnMarkersResponse, MarkedTopicResult, WritableTxnMarkerPartitionResult> {
 
