@@ -69,7 +69,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     }
 
     /**
-     * The producer that ended the transaction in the second protocol. If it sends EndTxn again, it did not get
+     * The producer that ended the transaction with transaction version 2. If it sends EndTxn again, it did not get
      * the response. Kafka also stores a previous id if the id has not changed.
      */
     @Nullable ProducerIdAndEpoch endedBy() {
@@ -130,7 +130,7 @@ public record Transaction(String transactionalId, TransactionLogValue value) {
     }
 
     /**
-     * Decides the outcome and increases the epoch: in the second protocol, and whenever the producer is fenced.
+     * Decides the outcome and increases the epoch: with transaction version 2, and whenever the producer is fenced.
      *
      * @param nextProducerId the id for epoch 0 after this transaction; {@link ProducerIdAndEpoch#NO_ID} unless the
      *     epochs of the current id are exhausted

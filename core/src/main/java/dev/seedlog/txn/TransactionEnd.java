@@ -36,7 +36,7 @@ final class TransactionEnd {
         this.markers = markers;
     }
 
-    /** EndTxn of the first protocol, which keeps the epoch. A retry with the same outcome gets the same response. */
+    /** EndTxn in the original protocol, which keeps the epoch. A retry with the same outcome gets the same response. */
     Decision<TransactionRecord, ProducerIdAndEpoch> end(String transactionalId, ProducerIdAndEpoch producer,
             boolean committed,
             DecisionPoint at) {
@@ -54,7 +54,7 @@ final class TransactionEnd {
         return transactions.confirm(transaction, producer, at);
     }
 
-    /** EndTxn of the second protocol. The result is the id and epoch of the client's next requests. */
+    /** EndTxn with transaction version 2. The result is the id and epoch of the client's next requests. */
     Decision<TransactionRecord, ProducerIdAndEpoch> endWithNextEpoch(String transactionalId,
             ProducerIdAndEpoch producer,
             boolean committed, DecisionPoint at) {

@@ -95,7 +95,7 @@ public final class TransactionMachine implements CoordinatorMachine<TransactionR
     /**
      * EndTxn.
      *
-     * @param raisesEpoch whether the client uses the second protocol; then the result is its next id and epoch
+     * @param raisesEpoch whether the client uses transaction version 2; if so, the result is its next id and epoch
      */
     public Command<TransactionRecord, ProducerIdAndEpoch> end(String transactionalId, ProducerIdAndEpoch producer,
             boolean committed,

@@ -375,7 +375,7 @@ public final class ConnectionManager {
         return client.closed() ? null : client;
     }
 
-    /** Asks for a place, and asks again for each stranger that gives way. */
+    /** Requests admission, and retries each time a stranger is evicted to free a connection slot. */
     private ConnectionAdmission.Decision ask(ClientConnection client, long arrivedNanos) {
         ConnectionAdmission.Decision decision;
         do {

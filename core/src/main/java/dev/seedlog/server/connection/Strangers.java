@@ -33,13 +33,13 @@ final class Strangers {
         }
     }
 
-    /** The next to give way on a listener; null if it has none. */
+    /** The next connection to evict from a listener; null if it has none. */
     @Nullable ClientConnection nextOf(String listenerName) {
         Set<ClientConnection> ofListener = byListener.get(listenerName);
         return ofListener == null ? null : choose(ofListener);
     }
 
-    /** The next to give way on the listener with the most strangers; null if all have only their reserve. */
+    /** The next connection to evict, from the listener with the most strangers; null if none exceeds its reserve. */
     @Nullable ClientConnection next(ToIntFunction<String> reserveOfListener) {
         return byListener.entrySet().stream()
                 .filter(listener -> listener.getValue().size() > reserveOfListener.applyAsInt(listener.getKey()))

@@ -155,7 +155,7 @@ public final class TransactionVerifier {
             for (Question question : questions) {
                 errors.add(errorOf(question, response));
             }
-            // A client of the first protocol may have ended this transaction, and the next one has the same epoch.
+            // A client on the original protocol may have ended this transaction, and the next one has the same epoch.
             boolean isEarly = protocol == TransactionProtocol.IMPLICIT
                     && errors.contains(ErrorCode.CONCURRENT_TRANSACTIONS);
             if (!isEarly || !retryLater()) {
