@@ -19,8 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an empty log from replacing one that was set aside by mistake. A start on an earlier copy of the metadata sets
- * aside the logs that were assigned since. When the right metadata returns, their partitions wait for an operator.
+ * Prevents an empty log from replacing a log that was quarantined by mistake.
+ *
+ * <p>A broker that starts with an outdated copy of the cluster metadata quarantines the logs of all replicas that were
+ * assigned after that copy was made. Once the correct metadata is restored, the affected partitions wait for an
+ * operator instead of starting empty.
  *
  * <p>A log is also quarantined if its replica was reassigned while the broker was down. If the broker later gets a new
  * log of that partition, the quarantined log is renamed to {@link StrayReason#SUPERSEDED}. Otherwise a loss of the new
@@ -31,7 +34,7 @@ final class DisownedLogs {
 
     private final int brokerId;
     private final LogDirectories directories;
-    /** The names of the set-aside logs. Each directory is listed when it is first needed. */
+    /** The names of the quarantined logs. Each directory is listed when it is first needed. */
     private final Map<LogStore, NavigableSet<String>> names = new LinkedHashMap<>();
 
     DisownedLogs(int brokerId, LogDirectories directories) {

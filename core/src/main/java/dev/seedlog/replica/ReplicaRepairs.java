@@ -263,7 +263,6 @@ public final class ReplicaRepairs implements DamageListener {
         }
     }
 
-    /** The marker comes first. Otherwise a kill could leave a short log that passes for a whole one. */
     /**
      * Truncates without the controller's confirmation. The log is marked as incomplete first, because otherwise a crash
      * could leave a truncated log that appears intact.
