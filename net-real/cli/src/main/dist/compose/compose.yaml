@@ -1,6 +1,6 @@
-# Three nodes with Prometheus and Grafana: docker compose up --wait
-# It needs the image "seedlog". Clients on this machine connect to localhost:9092, other services of this file to
-# node1:19092. The dashboard is at http://localhost:3000, the alerts are at http://localhost:9090/alerts.
+# A three-node cluster with Prometheus and Grafana. Build the "seedlog" image, then run "docker compose up --wait".
+# Clients on the host connect to localhost:9092, and other services in this file connect to node1:19092. The dashboard
+# is at http://localhost:3000, and the alerts are at http://localhost:9090/alerts.
 name: seedlog-cluster
 
 x-settings: &settings

@@ -1,4 +1,4 @@
-# Alert rules for Seedlog. Name this file in rule_files of prometheus.yml, and scrape each node:
+# Prometheus alert rules for Seedlog. Add this file to rule_files in prometheus.yml, and scrape every node:
 #   scrape_configs: [{job_name: seedlog, static_configs: [{targets: ["host1:9404", "host2:9404", "host3:9404"]}]}]
 groups:
   - name: seedlog
@@ -8,147 +8,197 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not respond"
+          summary: "Node {{ $labels.instance }} is down or unreachable"
+          description: >-
+            Prometheus cannot scrape the node. Check the process, the network and the metrics port. See
+            specs/guides/alerts.md.
       - alert: SeedlogOfflinePartitions
         expr: max(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions have no leader"
-          description: "Start the brokers and mount the disks that have their replicas; kafka-topics --unavailable-partitions lists them."
+          description: >-
+            Clients cannot read or write these partitions. Run 'seedlog status' to list them, then start their brokers
+            and mount any missing disks. See specs/guides/alerts.md.
       - alert: SeedlogNoActiveController
         expr: sum(kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "There are {{ $value }} active controllers"
-          description: "Topics and leaders cannot change. A majority of the controllers must run and reach each other."
+          summary: "The cluster has {{ $value }} active controllers instead of one"
+          description: >-
+            Without an active controller, leader elections and metadata changes are blocked. Check that a majority of
+            the controllers are running and can reach each other. See specs/guides/alerts.md.
       - alert: SeedlogUnderMinIsr
         expr: sum by (instance) (kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} leads {{ $value }} partitions that reject acks=all"
+          summary: "{{ $labels.instance }} leads {{ $value }} partitions that are below min.insync.replicas"
+          description: >-
+            These partitions reject writes with acks=all. Run 'seedlog status' to find the out-of-sync replicas. See
+            specs/guides/alerts.md.
       - alert: SeedlogFailedRequests
         expr: increase(kafka_server_requestfailures_failedrequests_total[10m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "Requests to {{ $labels.instance }} have failed with an unexpected exception"
-          description: "This is a bug of Seedlog. Please report the node's log line with 'this is a bug'."
+          summary: "Requests to {{ $labels.instance }} failed with an unexpected exception"
+          description: >-
+            This is a bug in Seedlog. Please report it, and include the exception from the node's log. See
+            specs/guides/alerts.md.
       - alert: SeedlogUnderReplicated
         expr: sum by (instance) (kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} leads {{ $value }} partitions with replicas that are not in sync"
+          summary: "{{ $labels.instance }} leads {{ $value }} under-replicated partitions"
+          description: >-
+            Some followers are out of sync. Run 'seedlog status' to find the affected brokers. See
+            specs/guides/alerts.md.
       - alert: SeedlogDamagedReplicas
         expr: sum by (instance) (kafka_server_replicamanager_damagedreplicacount) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} damaged replicas that no other replica has repaired"
-          description: "The node's log names the offsets after 'cannot read', or a log older than its assignment. See 'A damaged disk' in specs/guides/repair.md."
+          summary: "{{ $labels.instance }} has {{ $value }} corrupt replicas that have not been repaired"
+          description: >-
+            Automatic repair needs an intact replica. Check the broker's log for the affected partitions, and start all
+            brokers that host them. See specs/guides/alerts.md.
       - alert: SeedlogIsrChanges
         expr: sum by (instance) (rate(kafka_server_replicamanager_isrshrinks_total[5m])) > 0.1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Replicas keep leaving the ISRs of the partitions that {{ $labels.instance }} leads"
-          description: "Look for a slow disk or network, or for long garbage collections."
+          summary: "ISRs are shrinking frequently on leader {{ $labels.instance }}"
+          description: >-
+            Followers keep falling out of sync. Check for slow disks, network problems and long garbage collection
+            pauses. See specs/guides/alerts.md.
       - alert: SeedlogLogDirectoryOffline
         expr: kafka_log_logmanager_logdirectoryoffline > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot use {{ $labels.logDirectory }}"
-          description: "A write or a flush has failed, or reads keep failing. See 'A lost disk' in specs/guides/repair.md."
+          summary: "Log directory {{ $labels.logDirectory }} on {{ $labels.instance }} is offline"
+          description: >-
+            A write or flush failed, or reads failed repeatedly. Check the disk, then restart the broker. See
+            specs/guides/alerts.md.
       - alert: SeedlogCommittedRecordsSetAside
         expr: >
           kafka_server_replicamanager_setasidecommittedrecords > 0 unless
           kafka_server_replicamanager_setasidecommittedrecords == kafka_server_replicamanager_setasidecommittedrecords offset 1d
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has truncated {{ $value }} committed records to follow a leader"
-          description: "They are in files named *.truncated-*-stray, which may be the only copy. See specs/guides/repair.md."
+          summary: "{{ $labels.instance }} quarantined {{ $value }} committed records that the leader was missing"
+          description: >-
+            Acknowledged records may have been lost. Keep the *.truncated-*-stray files, which may hold the only copy.
+            See specs/guides/alerts.md.
       - alert: SeedlogDiskFull
         expr: kafka_log_logmanager_usablebytes / kafka_log_logmanager_totalbytes < 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $value | humanizePercentage }} of {{ $labels.logDirectory }} is left"
+          summary: "Log directory {{ $labels.logDirectory }} on {{ $labels.instance }} has only {{ $value | humanizePercentage }} free space"
+          description: >-
+            Reduce retention, move replicas or enlarge the volume before the disk fills up. See specs/guides/alerts.md.
       - alert: SeedlogDirectoryShortOfRoom
         expr: kafka_log_logmanager_logdirectoryshortofroom > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }}: {{ $labels.logDirectory }} has reached its reserve"
-          description: "Its replicas leave the ISR, or their producers are rejected. See specs/guides/repair.md."
+          summary: "Log directory {{ $labels.logDirectory }} on {{ $labels.instance }} is low on disk space"
+          description: >-
+            Free space fell below seedlog.disk.reserve.bytes. Replicas in this directory leave the ISR or reject writes
+            until space is freed. See specs/guides/alerts.md.
       - alert: SeedlogConsumerLagGrows
         expr: kafka_consumergroup_lag_sum > 10000 and deriv(kafka_consumergroup_lag_sum[15m]) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.consumergroup }} lags by {{ $value }} records, and more each minute"
+          summary: "Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind, and the lag is growing"
+          description: >-
+            The group has stopped or cannot keep up. Run 'seedlog group describe' to see its members and the lag per
+            partition. See specs/guides/alerts.md.
       - alert: SeedlogSlowProduce
         expr: kafka_network_requestmetrics_totaltimems{request="Produce",quantile="0.99"} > 1000
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "One of 100 Produce requests to {{ $labels.instance }} takes {{ $value }} ms"
+          summary: "The 99th percentile produce latency on {{ $labels.instance }} is {{ $value }} ms"
+          description: >-
+            Check for slow followers, slow disks, high CPU usage and long garbage collection pauses. See
+            specs/guides/alerts.md.
       - alert: SeedlogMemoryBudget
         expr: increase(kafka_network_socketserver_memorypoolevictions[10m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} closes connections or drops fetch sessions, because its memory is short"
-          description: "Its log names the largest user. Stop that client, or give the node a larger heap."
+          summary: "{{ $labels.instance }} is closing connections or evicting fetch sessions to free memory"
+          description: >-
+            The client memory budget is exhausted. The node's log identifies the user that holds the most memory. Stop
+            that client or increase the heap. See specs/guides/alerts.md.
       - alert: SeedlogGarbageCollection
         expr: sum by (instance) (rate(jvm_gc_collection_seconds_sum{job="seedlog"}[5m])) > 0.1
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time on garbage collection"
-          description: "Give it more memory: KAFKA_HEAP_OPTS=-Xmx4g."
+          description: >-
+            The heap may be too small. Increase it, for example with KAFKA_HEAP_OPTS=-Xmx4g. See specs/guides/alerts.md.
       - alert: SeedlogBudgetNearlyUsed
         expr: kafka_server_budget_used{resource!~"remote-.*"} / kafka_server_budget_max > 0.7
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of the budget {{ $labels.resource }}"
-          description: "specs/reference/budgets.md names the setting of each budget."
+          summary: "{{ $labels.instance }} is using {{ $value | humanizePercentage }} of its {{ $labels.resource }} budget"
+          description: >-
+            The node will reject new state or connections when the budget is exhausted. Reduce usage or raise the limit.
+            See specs/guides/alerts.md.
       - alert: SeedlogBudgetRejects
         expr: increase(kafka_server_budget_rejections[10m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} rejects requests or connections that exceed the budget {{ $labels.resource }}"
+          summary: "{{ $labels.instance }} is rejecting requests or connections that exceed its {{ $labels.resource }} budget"
+          description: >-
+            Reduce usage of this resource or raise the limit. See specs/guides/alerts.md.
       - alert: SeedlogRequestsWaitForTurns
         expr: min_over_time(kafka_server_budget_waiting{resource="turn-work"}[5m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has had more batches to decompress than it can for five minutes"
-          description: "Look for batches with extreme compression ratios, and for topics that recompress them."
+          summary: "{{ $labels.instance }} has had a backlog of CPU-intensive requests for five minutes"
+          description: >-
+            Check for batches with extreme compression ratios, and for topics whose compression.type forces
+            recompression. See specs/guides/alerts.md.
       - alert: SeedlogBalancerStalls
         expr: kafka_controller_balancer_stalls > 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "The balancer has been waiting for half an hour"
-          description: "seedlog balance status names the partitions and the reasons."
+          summary: "The balancer has had stalled work for 30 minutes"
+          description: >-
+            Run 'seedlog balance status' to see the affected partitions or brokers and the reasons. See
+            specs/guides/alerts.md.
       - alert: SeedlogObjectStoreUnusable
         expr: kafka_server_tieredstorage_storecheckfailing > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot use its object store, and keeps all segments of tiered topics"
-          description: "seedlog status has the reason: an outage, the key, or a store that does not match the metadata."
+          summary: "{{ $labels.instance }} cannot use the object store"
+          description: >-
+            Segments of tiered topics are accumulating on disk. Run 'seedlog status' to check for an outage, invalid
+            credentials, or a mismatch with the cluster metadata. See specs/guides/alerts.md.
       - alert: SeedlogTieringFails
         expr: kafka_server_tieredstorage_failingpartitioncount > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} partitions on {{ $labels.instance }} fail at the object store, and keep their segments"
-          description: "seedlog status names missing records. The disk fills meanwhile (specs/guides/tiered-storage.md)."
+          summary: "Tiered storage is failing for {{ $value }} partitions on {{ $labels.instance }}"
+          description: >-
+            These partitions keep their segments on disk, so disk usage grows. Check 'seedlog status' and the broker's
+            log for errors and missing records. See specs/guides/alerts.md.
       - alert: SeedlogUploadsFallBehind
         expr: min_over_time(kafka_server_brokertopicmetrics_remotecopylagsegments{topic!=""}[30m]) > 0 and delta(kafka_server_brokertopicmetrics_remotecopylagbytes[30m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} uploads {{ $labels.topic }} more slowly than it is written"
-          description: "Look at the store, at remote.log.manager.copy.max.bytes.per.second, and for a hanging transaction."
+          summary: "Uploads of topic {{ $labels.topic }} on {{ $labels.instance }} are falling behind"
+          description: >-
+            Check for a slow object store, a low remote.log.manager.copy.max.bytes.per.second quota, or a hanging
+            transaction. See specs/guides/alerts.md.

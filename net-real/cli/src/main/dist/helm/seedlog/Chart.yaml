@@ -1,7 +1,7 @@
 apiVersion: v2
 name: seedlog
-description: An event streaming platform that speaks the Apache Kafka protocol. No Kubernetes has run this chart yet.
+description: An event streaming platform that speaks the Apache Kafka protocol. This chart is untested on Kubernetes.
 version: 0.1.0
 appVersion: 0.1.0
-# Node ids come from the label apps.kubernetes.io/pod-index.
+# The chart derives node ids from the apps.kubernetes.io/pod-index label, which requires Kubernetes 1.28.
 kubeVersion: ">=1.28.0-0"

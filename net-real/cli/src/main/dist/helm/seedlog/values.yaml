@@ -1,39 +1,41 @@
 image:
-  # Push the image to a registry that the cluster can reach, and name it here.
+  # Push the image to a registry that the Kubernetes cluster can reach, and set the repository here.
   repository: seedlog
-  # By default the chart's appVersion.
+  # Defaults to the chart's appVersion.
   tag: ""
   pullSecrets: []
 
-# The nodes that are broker and controller: 1, 3 or 5. Their number cannot change after the installation.
+# The number of nodes that are both broker and controller: 1, 3 or 5. Cannot be changed after installation.
 voters: 3
-# Further brokers, whose ids follow those of the voters. Move their partitions away before you lower this number.
+# The number of additional broker-only nodes. Their ids follow the voters' ids. Before you lower this number, reassign
+# the partitions of the brokers that will be removed.
 brokers: 0
 
-# By default derived from the namespace and the name of the release. It cannot change either.
+# By default, derived from the namespace and the release name. Cannot be changed after installation.
 clusterId: ""
 clusterDomain: cluster.local
 
-# Settings of all nodes, with Kafka's names. They prevail over the chart's.
+# Settings for all nodes, using Kafka's setting names. These override the chart's own settings.
 config: {}
-# More variables of the containers, such as KAFKA_HEAP_OPTS.
+# Additional environment variables for the containers, such as KAFKA_HEAP_OPTS.
 env: []
 
 tls:
-  # A secret with tls.crt, tls.key (PKCS#8) and ca.crt. All listeners then use TLS, and nodes authenticate each other.
-  # The certificate must name the service and *.RELEASE-nodes.NAMESPACE.svc.cluster.local.
+  # The name of a Secret that contains tls.crt, tls.key (PKCS#8) and ca.crt. If set, all listeners use TLS, and the
+  # nodes authenticate each other. The certificate must be valid for the bootstrap service name and for
+  # *.RELEASE-nodes.NAMESPACE.svc.cluster.local.
   secretName: ""
-  # An entry of the secret with key and certificates, such as cert-manager's tls-combined.pem. Nodes then load a renewed
-  # certificate while they run; otherwise they need a restart.
+  # The Secret entry that holds both the private key and the certificates, such as cert-manager's tls-combined.pem. If
+  # set, nodes reload a renewed certificate at runtime. Otherwise, a renewal requires a restart.
   combinedEntry: ""
-  # none, requested or required: whether clients need a certificate.
+  # Whether clients must present a certificate: none, requested or required.
   clientAuth: none
 
 storage:
   size: 10Gi
   className: ""
 
-# The heap can grow to a quarter of the memory limit.
+# By default, the JVM heap can grow to a quarter of the memory limit.
 resources:
   requests: {cpu: 500m, memory: 2Gi}
   limits: {memory: 2Gi}

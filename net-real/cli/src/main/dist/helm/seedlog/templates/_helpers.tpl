@@ -3,12 +3,12 @@ app.kubernetes.io/name: seedlog
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
-{{/* The domain in which each pod has a name. */}}
+{{/* The DNS domain of the pods' host names. */}}
 {{- define "seedlog.domain" -}}
 {{ .Release.Name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
-{{/* The settings that all nodes share. Kafka's config providers fill in what differs. */}}
+{{/* Settings shared by all nodes. Kafka's config providers supply the per-pod values. */}}
 {{- define "seedlog.settings" -}}
 {{- if not (has (int .Values.voters) (list 1 3 5)) }}{{ fail "voters must be 1, 3 or 5" }}{{ end -}}
 {{- $voters := list }}
@@ -49,7 +49,7 @@ ssl.keystore.certificate.chain=${directory:/etc/kafka/secrets:tls.crt}
 {{- end }}
 {{- end }}
 
-{{/* The properties file of a kind of nodes; takes the root context and "voter" or "broker". */}}
+{{/* Renders the properties file for a node type. Takes the root context and either "voter" or "broker". */}}
 {{- define "seedlog.properties" -}}
 {{- $root := index . 0 }}
 {{- $isVoter := eq (index . 1) "voter" }}

@@ -1,4 +1,4 @@
-# One StatefulSet has all nodes, because Kubernetes would update several at the same time.
+# All nodes are in a single StatefulSet, because Kubernetes would update multiple StatefulSets concurrently.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: {{ .Release.Name }}-nodes
   replicas: {{ add .Values.voters .Values.brokers }}
-  # No voter of a new cluster is ready before all of them run.
+  # Start the pods in parallel, because no voter in a new cluster becomes ready until all voters are running.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{- include "seedlog.labels" . | nindent 6 }}
@@ -63,7 +63,7 @@ spec:
             httpGet: {path: /healthz, port: metrics}
             timeoutSeconds: 5
             failureThreshold: 6
-          # A node is ready when it has caught up. An update and the disruption budget wait for that.
+          # A node is ready once it has caught up. Rolling updates and the disruption budget wait for readiness.
           readinessProbe:
             httpGet: {path: /readyz, port: metrics}
             periodSeconds: 5

@@ -1,4 +1,4 @@
-# The address from which clients bootstrap.
+# The bootstrap service for clients.
 apiVersion: v1
 kind: Service
 metadata:
@@ -9,7 +9,8 @@ spec:
   ports:
     - {name: client, port: 9092}
 ---
-# The names of the pods. Voters must find each other before they are ready, and clients reach a broker that catches up.
+# A headless service that gives each pod a DNS name. It includes unready pods, because voters must find each other
+# before they become ready, and clients must be able to reach a broker that is still catching up.
 apiVersion: v1
 kind: Service
 metadata:
