@@ -15,8 +15,6 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
 
     /** A delivery is compared with this many earlier ones. Only a record in an endless loop has more. */
     private static final int MAX_COMPARED = 32;
-    /** The clocks of the recorder and the broker may differ by one part in this many. */
-    private static final int CLOCK_TOLERANCE = 100;
 
     void check() {
         List<Delivered> deliveries = life.deliveries();
@@ -103,8 +101,7 @@ record DeliveryCheck(Evidence evidence, long offset, RecordLife life) {
                 .filter(ack -> ack.type() == AckType.RENEW && ack.call().member().equals(held.member())
                         && held.precedes(ack.call()) && ack.call().precedes(next))
                 .mapToLong(ack -> ack.call().fromNanos()).max().orElse(held.fromNanos());
-        long lockNanos = evidence.lockNanos();
-        if (next.endNanos() - lockedNanos < lockNanos - lockNanos / CLOCK_TOLERANCE) {
+        if (evidence.drift().maxElapsedNanos(lockedNanos, next.endNanos()) < evidence.lockNanos()) {
             report(ShareAnomaly.OVERLAP,
                     "was delivered to member " + next.member() + " while member " + held.member() + " held its lock",
                     held, next);

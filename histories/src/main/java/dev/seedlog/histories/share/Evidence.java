@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param times the times of some entries, by index
  */
 record Evidence(SharePartitionHistory partition, KnownRecords log, Reloads reloads, NavigableMap<Long, Long> times,
-        Violations violations) {
+        ClockDrift drift, Violations violations) {
 
     ShareValue.Profile profile() {
         return partition.profile;

@@ -49,6 +49,7 @@ public final class ShareChecker implements OpSink {
     /** The first of these entries at each time. */
     private final TreeMap<Long, Long> indexes = new TreeMap<>();
     private final List<String> undrained = new ArrayList<>();
+    private final ClockDrift drift = new ClockDrift();
     private long firstFaultAt = Call.NEVER;
     private boolean beyondBudget;
 
@@ -76,6 +77,7 @@ public final class ShareChecker implements OpSink {
     }
 
     private void nemesis(Op op) {
+        drift.onNemesis(op);
         if (op.value() instanceof ShareValue.Profile profile) {
             if (group(profile.group()).partitions.putIfAbsent(profile.key(),
                     new SharePartitionHistory(profile)) != null) {
@@ -183,7 +185,7 @@ public final class ShareChecker implements OpSink {
                         .forEach(deletion -> partition.resets.add(new SharePartitionHistory.Reset(deletion, -1)));
                 partition.resets.sort(Comparator.comparingLong(reset -> reset.call().to()));
                 isDrained &= check(new Evidence(partition, logs.apply(partition.profile.key()),
-                        reloadsOf(partition.profile), times, violations));
+                        reloadsOf(partition.profile), times, drift, violations));
             }
             if (!isDrained && !beyondBudget) {
                 undrained.add(name);

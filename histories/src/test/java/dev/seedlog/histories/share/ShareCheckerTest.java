@@ -199,6 +199,19 @@ class ShareCheckerTest {
         finds("", held, RELOAD, taken, A_IS_ALIVE);
     }
 
+    /** Seeds 770418 and 770921. The record is redelivered after nine of the lock's ten seconds. */
+    @Test
+    void aFastBrokerClockShortensALockUntilFaultsAreHealed() {
+        String drift = "n info start-clock-drift nil\nn info stop-clock-drift nil";
+        String held = fetch("a", 0, 1) + SESSION;
+        String taken = fetch("b", 0, 2);
+        String second = FAULT + "\n";
+        finds("", drift, held, second.repeat(6), taken, A_IS_ALIVE);
+        finds("share-overlap", drift, held, second.repeat(5), taken, A_IS_ALIVE);
+        finds("share-overlap", drift, "n info heal nil", held, second.repeat(6), taken, A_IS_ALIVE);
+        finds("share-overlap", held, second.repeat(6), taken, drift, A_IS_ALIVE);
+    }
+
     @Test
     void aRenewalRestartsTheLock() {
         String held = fetch("a", 0, 1) + SESSION;
