@@ -8,6 +8,7 @@ import dev.seedlog.histories.Invocation;
 import dev.seedlog.histories.OpValue;
 import dev.seedlog.histories.ShareValue;
 import dev.seedlog.sim.workload.plan.QueuePlan;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +26,9 @@ public final class ShareHistory {
     private final Map<String, SortedMap<Integer, Partition>> used = new TreeMap<>();
     private final SortedMap<Integer, Partition> partitions = new TreeMap<>();
     private final Map<Integer, Invocation> reloads = new TreeMap<>();
+    /** The value of {@link #loadCount} after the latest load of each partition. */
+    private final Map<TopicPartition, Long> lastLoads = new HashMap<>();
+    private long loadCount;
     private @Nullable Predicate<Partition> mayBeStale;
 
     /** Identifies a partition by topic id as well as by name. */
@@ -82,6 +86,7 @@ public final class ShareHistory {
 
     /** Records that a leader has loaded a partition for some group. */
     public void loaded(TopicPartition name) {
+        lastLoads.put(name, ++loadCount);
         partitions.forEach((key, partition) -> {
             if (partition.name.equals(name)) {
                 beginReload(key);
@@ -90,9 +95,17 @@ public final class ShareHistory {
         refresh();
     }
 
-    /**
-     * Opens and closes the periods in which brokers disagree about a leader. Closing one late only weakens the checks.
-     */
+    /** The number of share partition loads so far. */
+    public long loadCount() {
+        return loadCount;
+    }
+
+    /** Whether a partition may have been loaded after an earlier {@link #loadCount}. Real clusters hide their loads. */
+    public boolean mayBeLoadedSince(TopicPartition name, long earlierLoadCount) {
+        return mayBeStale == null || lastLoads.getOrDefault(name, 0L) > earlierLoadCount;
+    }
+
+    /** Opens and closes periods in which brokers disagree about a leader. Closing late only weakens the checks. */
     public void refresh() {
         partitions.forEach((key, partition) -> {
             if (mayBeStale != null && mayBeStale.test(partition)) {

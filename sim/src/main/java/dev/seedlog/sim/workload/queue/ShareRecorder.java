@@ -39,9 +39,16 @@ public final class ShareRecorder {
     private final Map<AssignedPartition, NavigableSet<Long>> delivered = new TreeMap<>();
     /** The records of the response that is being read. */
     private final List<ShareValue.Delivery> records = new ArrayList<>();
+    /** The number of share partition loads when the latest fetch was sent, by broker id. */
+    private final Map<Integer, Long> loadCountsAtFetch = new TreeMap<>();
 
-    /** The operations of a request. */
-    private record Pending(String memberId, @Nullable Invocation fetch, Map<AssignedPartition, Invocation> acks) {
+    /**
+     * The operations of a request.
+     *
+     * @param loadCountAtFetch the number of share partition loads before the acknowledged records were fetched
+     */
+    private record Pending(String memberId, @Nullable Invocation fetch, Map<AssignedPartition, Invocation> acks,
+            long loadCountAtFetch) {
     }
 
     public ShareRecorder(Recorder recorder, ShareConsumerSettings settings) {
@@ -76,7 +83,17 @@ public final class ShareRecorder {
         });
         Invocation fetch = request.fetched().isEmpty() ? null : invokeFetch(memberId, request.fetched(),
                 settings.isRecordLimit() ? where.with(Extras.MAX_RECORDS, request.maxRecords()) : where);
-        pending.put(request.session(), new Pending(memberId, fetch, acks));
+        pending.put(request.session(),
+                new Pending(memberId, fetch, acks, loadCountsAtFetch.getOrDefault(request.brokerId(), 0L)));
+        if (fetch != null) {
+            loadCountsAtFetch.put(request.brokerId(), recorder.shares().loadCount());
+        }
+    }
+
+    /** Whether the leader may have reloaded a partition since it delivered the records that a request acknowledges. */
+    boolean mayBeReloaded(ClientShareRequest request, AssignedPartition partition) {
+        return recorder.shares().mayBeLoadedSince(partition.name(),
+                requireNonNull(pending.get(request.session())).loadCountAtFetch);
     }
 
     private List<ShareValue.Ack> acks(AssignedPartition partition, List<ClientShareRequest.Range> ranges) {

@@ -160,7 +160,10 @@ public final class WorkerProgram implements KillableProgram {
         @Override
         public void onAcknowledged(ClientShareRequest request, AssignedPartition partition, ErrorCode error) {
             recording.acknowledged(request, partition, error);
-            check(error, "an acknowledgement");
+            // A reload forgets acquisitions. As in Kafka, offsets beyond the in-flight records get INVALID_REQUEST.
+            if (error != ErrorCode.INVALID_REQUEST || !recording.mayBeReloaded(request, partition)) {
+                check(error, "an acknowledgement");
+            }
         }
 
         @Override
