@@ -130,7 +130,8 @@ public final class ReplicaWatch implements LogObserver {
      * topics may be delivered later.
      */
     static boolean isReadAtOnce(String topic, Recorder recorder) {
-        return COORDINATOR_TOPICS.contains(topic) || recorder.isTransactional(topic);
+        return COORDINATOR_TOPICS.contains(topic) || recorder.isTransactional(topic)
+                || ShareWatch.isDeadLetterTopic(topic);
     }
 
     @Override

@@ -58,6 +58,10 @@ final class ShareWatch implements ReplicaWatch.Observer {
         cluster.metadata().whenNewer((before, after) -> recorder.shares().refresh());
     }
 
+    static boolean isDeadLetterTopic(String topic) {
+        return topic.startsWith("dlq.");
+    }
+
     private boolean mayBeStale(ShareHistory.Partition partition) {
         TopicsImage newest = cluster.metadata().newest().topics();
         TopicImage states = newest.topic(InternalTopics.SHARE_GROUP_STATE);
@@ -76,7 +80,7 @@ final class ShareWatch implements ReplicaWatch.Observer {
 
     @Override
     public void committed(String node, Uuid topicId, TopicPartition partition, RecordReader record) {
-        if (partition.topic().startsWith("dlq.")) {
+        if (isDeadLetterTopic(partition.topic())) {
             addLetter(record);
         } else if (partition.topic().equals(InternalTopics.SHARE_GROUP_STATE) && record.hasKey()
                 && record.offset() >= readEnds.getOrDefault(partition, 0L)) {

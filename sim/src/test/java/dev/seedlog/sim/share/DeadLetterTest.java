@@ -46,6 +46,19 @@ class DeadLetterTest {
         assertEquals(2, q.leader().metric(METRIC + "TotalProduceRequestsPerSec"));
     }
 
+    /** Seed 771234: the oracle must not rely on its delayed replica comparison, which stops after a difference. */
+    @Test
+    void theOracleSeesADeadLetterAsSoonAsItIsCommitted() {
+        q = WorkQueue.simple("errors.deadletterqueue.auto.create.topics.enable", "true")
+                .configure("errors.deadletterqueue.topic.name", LETTERS).produce(1);
+        Worker a = q.worker("a");
+        assertEquals("0", a.fetch());
+        a.beginFetch(batch(0, 0, REJECT));
+
+        q.cluster.stepUntil(() -> q.leader().metric(METRIC + "RecordCount") == 1);
+        assertEquals(1, q.cluster.oracle().deadLetters());
+    }
+
     @ParameterizedTest
     @CsvSource({"letters.missing, true", "dlq.jobs, true", "letters.jobs, false"})
     void theGroupGoesOnIfItsTopicIsMissingOrDenied(String name, String isEnabled) {
