@@ -19,6 +19,7 @@ final class SimContext {
     private WorldObserver observer = WorldObserver.NONE;
     private IoObserver ioObserver = IoObserver.NONE;
     private int runningNode = NO_NODE;
+    private @Nullable TurnProbes runningTurn;
     private long messages;
     private @Nullable SimFailure failure;
 
@@ -86,6 +87,15 @@ final class SimContext {
 
     void setRunningNode(int index) {
         runningNode = index;
+    }
+
+    /** The probes of the shard whose turn is running; null between turns. */
+    @Nullable TurnProbes runningTurn() {
+        return runningTurn;
+    }
+
+    void setRunningTurn(@Nullable TurnProbes turn) {
+        runningTurn = turn;
     }
 
     /** The number of messages that programs have sent. */

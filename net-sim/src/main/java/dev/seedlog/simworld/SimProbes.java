@@ -28,6 +28,19 @@ public final class SimProbes {
         return logs;
     }
 
+    /**
+     * Runs an action when the current turn ends, after its earlier commits are reported. The action is dropped if the
+     * process crashes first. Outside a turn, the action runs immediately.
+     */
+    public void afterTurn(Runnable action) {
+        TurnProbes turn = context.runningTurn();
+        if (turn == null) {
+            action.run();
+        } else {
+            turn.afterTurn(action);
+        }
+    }
+
     /** Sets the observer of all memory budgets. */
     public void observeMemory(MemoryObserver observer) {
         memory = observer;

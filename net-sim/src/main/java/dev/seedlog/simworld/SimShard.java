@@ -154,7 +154,9 @@ final class SimShard implements NodeControl {
         inTurn = true;
         clock.startTurn();
         trace.note(Trace.Kind.TURN, clock.nanoTime(), networkInput.size());
+        context.setRunningTurn(probes);
         guarded(phases);
+        context.setRunningTurn(null);
         SimOptions.TurnOptions options = context.options().turns();
         long duration = Draws.between(random, options.minTurnNanos(), options.maxTurnNanos()) + clock.workedNanos();
         process.turnRan(!disk.journal().isEmpty(), duration);

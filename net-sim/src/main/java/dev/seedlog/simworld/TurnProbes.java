@@ -66,6 +66,10 @@ final class TurnProbes implements Probes {
         node.refetched(topicId, directory, fileName);
     }
 
+    void afterTurn(Runnable action) {
+        reports.add(action);
+    }
+
     void endTurn() {
         while (!reports.isEmpty()) {
             reports.poll().run();

@@ -260,14 +260,33 @@ public final class ReplicaWatch implements LogObserver {
                     .map(check -> check.violation(node, directory, log.startOffset, logStartOffset))
                     .toList();
             if (!violations.contains(null)) {
-                recorder.broken("deleted-too-early", Scope.of(partition).at(log.startOffset),
-                        node.name() + " of " + partition + " " + violations.get(0));
+                reportEarlyDeletion(node, topicId, partition, logStartOffset, violations.get(0));
             }
         }
         if (!isUploaded) {
             tiers.onExpired(topicId, partition, logStartOffset);
         }
         log.startOffset = Math.max(log.startOffset, logStartOffset);
+    }
+
+    /**
+     * A share coordinator may prune its log in the same turn that commits the newer snapshots. Commits are reported
+     * only at the end of a turn, so pruning is checked again afterwards.
+     */
+    private void reportEarlyDeletion(SimNode node, Uuid topicId, TopicPartition partition, long logStartOffset,
+            String violation) {
+        Scope scope = Scope.of(partition).at(log(topicId, partition).startOffset);
+        Runnable report =
+                () -> recorder.broken("deleted-too-early", scope, node.name() + " of " + partition + " " + violation);
+        if (!partition.topic().equals(InternalTopics.SHARE_GROUP_STATE)) {
+            report.run();
+            return;
+        }
+        world.probes().afterTurn(() -> {
+            if (logStartOffset > deletableBelow(topicId, partition)) {
+                report.run();
+            }
+        });
     }
 
     @Override

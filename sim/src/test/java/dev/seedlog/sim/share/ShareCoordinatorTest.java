@@ -95,6 +95,21 @@ class ShareCoordinatorTest {
         assertEquals("0:0#2", q.worker("b").fetch());
     }
 
+    /** Seed 770297: several pruning rounds wait for the same commit. The oracle must accept the deletion. */
+    @Test
+    void theLogMayBePrunedInTheTurnThatCommitsASnapshot() {
+        q = WorkQueue.cluster(3, "share.coordinator.state.topic.prune.interval.ms", "100",
+                "share.coordinator.write.timeout.ms", "1000", "seedlog.fsync.acks", "true").create(1).startAt(0);
+        var follower = q.cluster.followersOf(WorkQueue.STATE_TOPIC, 0).get(0);
+        long snapshotOffset = stateOffset(RecordCalls.LATEST);
+        follower.pause();
+        q.call(StateApis.INITIALIZE, new ShareState(9, ShareState.UNSET, 0, 0, List.of()));
+        follower.resume();
+
+        q.pass(1_000);
+        assertEquals(snapshotOffset, stateOffset(RecordCalls.EARLIEST));
+    }
+
     private long stateOffset(long timestamp) {
         return q.cluster.call(RecordCalls.offset(STATE, timestamp)).value();
     }
