@@ -52,6 +52,7 @@ public final class DamagedRanges {
     /** Verification requests waiting for the scrubber, oldest first. */
     private List<Suspicion> suspicions = List.of();
     private long firstUndecidedOffset = Long.MAX_VALUE;
+    private long unreplayedEndOffset;
     /** The segment last reported as suspect, at {@link #lastSuspectedNanos}. Used to rate-limit verification. */
     private @Nullable Segment lastSuspected;
     private long lastSuspectedNanos;
@@ -245,6 +246,11 @@ public final class DamagedRanges {
         return firstUndecidedOffset;
     }
 
+    /** The offset after the last corrupt batch that may be missing from the producer state; 0 if there is none. */
+    public long unreplayedEndOffset() {
+        return unreplayedEndOffset;
+    }
+
     /** Records the start of an in-place repair. Returns false if an in-place repair is already in progress. */
     boolean beginOverwrite() {
         boolean isFirst = !overwriting;
@@ -286,6 +292,7 @@ public final class DamagedRanges {
         List<DamagedRange> now = new ArrayList<>(0);
         List<DamageMarker> wanted = new ArrayList<>(0);
         firstUndecidedOffset = Long.MAX_VALUE;
+        unreplayedEndOffset = 0;
         outdated &= log.logStartOffset() < log.logEndOffset();
         if (outdated) {
             now.add(new DamagedRange(log.logStartOffset(), log.logEndOffset(), 0, 0,
@@ -297,6 +304,8 @@ public final class DamagedRanges {
                     now.add(range);
                     wanted.add(markerOf(segment, range));
                     firstUndecidedOffset = Math.min(firstUndecidedOffset, segment.damage().firstUndecidedOffset());
+                    unreplayedEndOffset =
+                            segment.damage().isSkippedByReplay() ? range.endOffset() : unreplayedEndOffset;
                 }
             }
         }

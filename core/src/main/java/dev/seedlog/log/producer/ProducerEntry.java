@@ -28,6 +28,8 @@ public final class ProducerEntry {
     int coordinatorEpoch = -1;
     long lastTimestampMs = RecordBatch.NO_TIMESTAMP;
     long transactionFirstOffset = NO_TRANSACTION;
+    /** The offset of the latest marker that bumped the epoch; -1 if unknown. Snapshots do not store it. */
+    long epochBumpOffset = -1;
     /** The first time that {@link ProducerStates#expire} saw this entry; {@link #ACTIVE} before that. */
     long idleSinceNanos = ACTIVE;
 
@@ -46,6 +48,7 @@ public final class ProducerEntry {
         copy.coordinatorEpoch = coordinatorEpoch;
         copy.lastTimestampMs = lastTimestampMs;
         copy.transactionFirstOffset = transactionFirstOffset;
+        copy.epochBumpOffset = epochBumpOffset;
         copy.batches = batches;
         copy.fields = Arrays.copyOf(fields, FIELDS * Math.min(batches + 1, REMEMBERED_BATCHES));
         return copy;

@@ -143,6 +143,28 @@ public final class ProducerStates {
                 : Sequences.follows(last, batch.baseSequence());
     }
 
+    /**
+     * Whether a client's batch may be the retry of a corrupt batch that was skipped when this state was rebuilt.
+     * Appending such a retry would duplicate its records. So would OUT_OF_ORDER_SEQUENCE_NUMBER, after which the
+     * producer resends the records in a new epoch. Any producer may have written the corrupt batch, so a batch is
+     * certainly new only if it continues a write that follows the corruption.
+     *
+     * @param unreplayedEndOffset the offset after the last skipped batch; 0 if no batch was skipped
+     */
+    public boolean mayBeUndetectedRetry(RecordBatch batch, long unreplayedEndOffset) {
+        if (unreplayedEndOffset == 0 || !batch.hasProducerId()) {
+            return false;
+        }
+        ProducerEntry known = known(batch.producerId());
+        if (known == null) {
+            return true;
+        }
+        if (batch.producerEpoch() < known.epoch || isDuplicate(known, batch)) {
+            return false;
+        }
+        return Math.max(known.lastOffset(), known.epochBumpOffset) < unreplayedEndOffset || !isInSequence(known, batch);
+    }
+
     /** Whether the producer has an open transaction in this epoch, taking queued batches into account. */
     public boolean hasTransaction(long producerId, short producerEpoch) {
         ProducerEntry entry = known(producerId);
@@ -195,6 +217,9 @@ public final class ProducerStates {
             preparedTransactions.add(new Transaction(batch.producerId(), entry.transactionFirstOffset, baseOffset,
                     marker.isAbort()));
             entry.transactionFirstOffset = ProducerEntry.NO_TRANSACTION;
+        }
+        if (entry.epoch != batch.producerEpoch()) {
+            entry.epochBumpOffset = baseOffset;
         }
         entry.enterEpoch(batch.producerEpoch());
         entry.coordinatorEpoch = marker.coordinatorEpoch();

@@ -55,7 +55,8 @@ public final class GiveUp {
         List<DamagedRange> ranges = new ArrayList<>(segment.damage().ranges());
         // Only a following batch reveals a range's end offset. Discarding a range without one would reuse offsets.
         if (ranges.removeIf(range -> range.endPosition() == segment.sizeBytes() && hasNoBatchAfter(segment))) {
-            remaining.add("The last batch of the log is damaged. It can be given up once another batch follows it.");
+            remaining.add("The last batch of the log is damaged. It can be given up once another batch follows it."
+                    + " Produce that batch with enable.idempotence=false.");
         }
         if (!ranges.isEmpty()) {
             excisions.add(new SegmentExcision(log, segment, ranges));

@@ -131,6 +131,11 @@ public final class LeaderAppender {
         if (rejection != null) {
             return AppendOutcome.rejected(rejection, null);
         }
+        if (leader.log().producers().mayBeUndetectedRetry(batch, leader.log().damage().unreplayedEndOffset())) {
+            firstBatches.onRejected(leader, batch);
+            return AppendOutcome.rejected(ErrorCode.KAFKA_STORAGE_ERROR,
+                    "Cannot check the batch for duplicates until the partition's corrupt log is repaired");
+        }
         AppendOutcome withoutRoom = leader.room().admit(stored.lengthBytes(), acks);
         if (withoutRoom != null) {
             firstBatches.onRejected(leader, batch);

@@ -5,9 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Preserves ordering for an idempotent producer whose first batch was rejected because disk space or memory was low. A
- * log accepts any sequence number from an unknown producer. Without this check, a later in-flight batch could be
- * accepted ahead of the retry once the shortage ends.
+ * Keeps the order of idempotent producers whose first batch was rejected with a retriable error. A log accepts any
+ * sequence from an unknown producer, so a later in-flight batch could overtake the retry once the error clears.
  */
 final class RejectedFirstBatches {
 

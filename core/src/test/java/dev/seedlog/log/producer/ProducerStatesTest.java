@@ -1,8 +1,10 @@
 package dev.seedlog.log.producer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seedlog.log.Batches;
 import dev.seedlog.log.LogWorld;
@@ -12,6 +14,7 @@ import dev.seedlog.log.append.AppendOrigin;
 import dev.seedlog.log.append.AppendResult;
 import dev.seedlog.log.append.AppendStatus;
 import dev.seedlog.log.config.LogConfig;
+import dev.seedlog.record.RecordBatch;
 import org.junit.jupiter.api.Test;
 
 class ProducerStatesTest {
@@ -66,6 +69,18 @@ class ProducerStatesTest {
     void anUnknownProducerStartsAtAnySequence() {
         assertEquals(AppendStatus.APPENDED, append(3, 17, 1).status());
         assertEquals(AppendStatus.APPENDED, append(3, 18, 1).status());
+    }
+
+    @Test
+    void aMarkerThatBumpsTheEpochAfterCorruptionRulesOutUndetectedRetries() {
+        append(0, 0, 3);
+        var abort = Batches.at(1_000).producer(5, 1, -1).marker(false, 1);
+        log.appendAsLeader(abort, 0, abort.capacity(), 0, AppendOrigin.COORDINATOR);
+        world.turn();
+        RecordBatch next = new RecordBatch().wrap(Batches.at(1_000).producer(5, 1, 0).records(1, 5), 0);
+
+        assertFalse(log.producers().mayBeUndetectedRetry(next, 3));
+        assertTrue(log.producers().mayBeUndetectedRetry(next, 5));
     }
 
     @Test

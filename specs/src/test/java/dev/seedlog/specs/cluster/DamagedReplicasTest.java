@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.BufferSlice;
+import dev.seedlog.log.Batches;
 import dev.seedlog.log.file.LogFileNames;
 import dev.seedlog.sim.driver.ClusterDriver;
 import dev.seedlog.sim.driver.SimulatedCluster;
@@ -325,6 +327,37 @@ class DamagedReplicasTest {
         assertEquals(topic.acknowledged(), topic.awaitAllRead());
         assertEquals(0, cluster.node(1).metric(DAMAGED));
         assertEquals(List.of(), files(1, "seedlog_unreplayed"));
+    }
+
+    /** Seed 770987. The corrupt batch is its producer's first, middle or last batch. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void theRetryOfACorruptBatchIsRejectedUntilTheLogIsRepaired(int sequence) {
+        start("delete", 1);
+        IntStream.range(0, 3).forEach(each -> assertEquals(ErrorCode.NONE, produceIdempotently(5, each)));
+        assertEquals(ErrorCode.NONE, produceIdempotently(6, 0));
+        cluster.runFor(Duration.ofSeconds(3));
+        cluster.node(1).kill();
+        Runnable restore = flipForTheStart(1, BATCHES + sequence);
+        startAgain(1);
+        cluster.awaitLeader("orders", 0, 1);
+
+        assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, produceIdempotently(5, sequence));
+        assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, produceIdempotently(7, 0), "an unknown producer");
+        assertEquals(ErrorCode.NONE, produceIdempotently(6, 0), "the retry of an intact batch");
+        assertEquals(ErrorCode.NONE, produceIdempotently(6, 1), "a producer with a batch after the corruption");
+
+        cluster.node(1).kill();
+        restore.run();
+        startAgain(1);
+        cluster.awaitLeader("orders", 0, 1);
+        assertEquals(ErrorCode.NONE, produceIdempotently(5, sequence));
+        assertEquals(BATCHES + 5, fetch(1, 0).highWatermark());
+    }
+
+    private ErrorCode produceIdempotently(long producerId, int sequence) {
+        var bytes = Batches.at(2_000).producer(producerId, 0, sequence).keyed().records(1, 20);
+        return topic.produce(1, new BufferSlice(bytes, 0, bytes.capacity()));
     }
 
     /**
