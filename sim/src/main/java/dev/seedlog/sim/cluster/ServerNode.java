@@ -278,6 +278,11 @@ public final class ServerNode {
         }
     }
 
+    /** Whether the broker is running, but has not yet progressed far enough in its startup to register. */
+    public boolean isAboutToRegister() {
+        return node.running() && metadata.processesOf(id()).size() == formerRegistrations;
+    }
+
     /** Whether it runs, and the last registration of this process is committed. */
     public boolean isRegistered() {
         BrokerImage registered = metadata.newest().cluster().broker(id());

@@ -14,6 +14,11 @@ record OperatedServers(SimWorld world, ServerCluster servers, Nemesis nemesis) i
         return servers.metadata().newest();
     }
 
+    @Override
+    public boolean isAboutToRegister(int nodeId) {
+        return servers.broker(nodeId).orElseThrow().isAboutToRegister();
+    }
+
     /** Schedules the restart as a separate event, because the caller is inside its own event loop iteration. */
     @Override
     public void restart(int nodeId) {

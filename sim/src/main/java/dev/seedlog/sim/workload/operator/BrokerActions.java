@@ -76,6 +76,9 @@ final class BrokerActions {
         for (int id : shape.brokers()) {
             if (nodes.metadata().cluster().broker(id) != null || balancer().isDecommissioning(id)) {
                 addedNanos.remove(id);
+            } else if (nodes.isAboutToRegister(id)) {
+                // Another restart would make a broker that is repairing its metadata log start over.
+                addedNanos.put(id, nowNanos);
             } else if (nowNanos - addedNanos.getOrDefault(id, nowNanos - JOIN_NANOS) >= JOIN_NANOS) {
                 addedNanos.put(id, nowNanos);
                 nodes.restart(id);
