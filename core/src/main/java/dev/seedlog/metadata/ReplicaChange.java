@@ -10,6 +10,16 @@ import java.util.List;
  * @param to the replicas after
  */
 public record ReplicaChange(MoveReason reason, IntList from, IntList to) {
+    /** The change that remains while a cancellation waits to remove the added replicas. */
+    public ReplicaChange cancelled() {
+        return new ReplicaChange(reason, from, from);
+    }
+
+    /** Whether this change returns the partition to its original replicas. */
+    public boolean isCancelled() {
+        return from.equals(to);
+    }
+
     /** The brokers that get a replica. */
     public List<Integer> added() {
         return to.stream().filter(broker -> !from.containsInt(broker)).toList();

@@ -7,6 +7,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.metadata.DirectoryIds;
+import dev.seedlog.metadata.LeaderRecoveryState;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.replica.follower.PartitionFollower;
@@ -178,6 +179,18 @@ public final class Replica {
      */
     private boolean mayRepairThis(int otherBrokerId) {
         return !repairFailed || leader == null || !leader.isKnownDamaged(otherBrokerId);
+    }
+
+    /**
+     * Whether a replica that is being removed may have records that the remaining replicas are missing. That is
+     * possible after an unclean election. The broker may have missed such an election, so the result is also true if
+     * it did not know any of the remaining in-sync replicas to be in sync.
+     */
+    boolean mayHaveOnlyCopy(PartitionImage afterRemoval) {
+        boolean hasInSyncSuccessor = afterRemoval.nextLeaders().stream()
+                .anyMatch(id -> metadata.isInSyncOrEligible(id) || leader != null && leader.isInMaximalIsr(id));
+        return log != null && log.sizeBytes() > 0
+                && (!hasInSyncSuccessor || metadata.recovery() == LeaderRecoveryState.RECOVERING);
     }
 
     /** Records whether this replica has followed a leader that could not repair the current corruption. */

@@ -181,14 +181,18 @@ final class ReplicaLogOpener {
     /** Quarantines logs that belong to no replica, because the partition was reassigned or the topic is unknown. */
     void renameStrayLogs() {
         for (PartitionLog stray : recovered.takeStrays()) {
-            try {
-                boolean moved = replicas.find(stray.topicId(), stray.partition().partition()) != null;
-                directories.of(stray).setAside(stray,
-                        StrayReason.of(stray.topicId(), moved ? StrayReason.MOVED : StrayReason.NO_REPLICA));
-                disowned.onLogQuarantined();
-            } catch (LogDirectoryOffline e) {
-                LOG.warn("Stray log {} could not be renamed: {}", stray.directory(), e.getMessage());
-            }
+            boolean moved = replicas.find(stray.topicId(), stray.partition().partition()) != null;
+            quarantine(stray, StrayReason.of(stray.topicId(), moved ? StrayReason.MOVED : StrayReason.NO_REPLICA));
+        }
+    }
+
+    /** Closes a log and renames its directory, so that an operator can still read the records. */
+    void quarantine(PartitionLog log, StrayReason reason) {
+        try {
+            directories.of(log).setAside(log, reason);
+            disowned.onLogQuarantined();
+        } catch (LogDirectoryOffline e) {
+            LOG.warn("Failed to quarantine the log {}: {}", log.directory(), e.getMessage());
         }
     }
 

@@ -8,6 +8,7 @@ import dev.seedlog.base.Uuid;
 import dev.seedlog.env.Clock;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.directory.LogStore;
+import dev.seedlog.log.directory.StrayReason;
 import dev.seedlog.metadata.BrokerImage;
 import dev.seedlog.metadata.ClusterImage;
 import dev.seedlog.metadata.ConfigResource;
@@ -31,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -238,7 +240,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             ReplicaTopic topic = byId.remove(removed);
             if (topic != null) {
                 byName.remove(topic.name(), topic);
-                topic.partitions().forEach(replica -> delete(replica, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+                topic.partitions().forEach(this::deleteWithTopic);
             }
         }
         for (TopicPartitionId changed : delta.partitions()) {
@@ -399,7 +401,7 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
             appender.topicMetrics().reassigned(new TopicPartition(topic.name(), partitionId), false);
             if (replica != null) {
                 requireNonNull(found).remove(partitionId);
-                delete(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+                deleteReassigned(replica, partition);
             }
             return;
         }
@@ -468,7 +470,17 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         }
     }
 
-    private void delete(Replica replica, ErrorCode why) {
+    private void deleteWithTopic(Replica replica) {
+        remove(replica, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                stopped ? log -> directories.delete(log, true) : backlog::deleteWithTopic);
+    }
+
+    private void deleteReassigned(Replica replica, PartitionImage partition) {
+        remove(replica, ErrorCode.NOT_LEADER_OR_FOLLOWER, replica.mayHaveOnlyCopy(partition)
+                ? log -> opener.quarantine(log, StrayReason.NO_REPLICA) : log -> directories.delete(log, false));
+    }
+
+    private void remove(Replica replica, ErrorCode why, Consumer<PartitionLog> dispose) {
         roles.end(replica, why);
         PartitionLog log = replica.log();
         backlog.cancel(replica);
@@ -476,20 +488,12 @@ public final class Replicas implements PartitionLog.Listener, BrokerRegistration
         replication.directories().stopLogEnd(replica.id());
         moved.remove(replica);
         if (log != null) {
-            delete(log, why == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            byLog.remove(log);
+            tiers.onDeleted(log);
+            replication.following().unfollow(log);
+            directories.removed(log);
+            dispose.accept(log);
         }
         opener.onDeleted(replica);
-    }
-
-    private void delete(PartitionLog log, boolean withTopic) {
-        byLog.remove(log);
-        tiers.onDeleted(log);
-        replication.following().unfollow(log);
-        directories.removed(log);
-        if (withTopic && !stopped) {
-            backlog.deleteWithTopic(log);
-        } else {
-            directories.delete(log, withTopic);
-        }
     }
 }

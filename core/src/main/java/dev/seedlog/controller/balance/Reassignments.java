@@ -99,9 +99,13 @@ final class Reassignments {
             } else if (!partition.assignment().isChanging()) {
                 add(changes.changer(topic, partition, survey.image().cluster()::isActive).election(Election.PREFERRED)
                         .change(id.topicId(), id.partitionId()));
-            } else if (!isObsolete(id, move, partition, progress) || !cancel(topic, id, partition, move)) {
+            } else if (move.isCancelled() || !isObsolete(id, move, partition, progress)
+                    || !canCancel(partition, move)) {
                 continuing.put(id, move);
                 count(id, move, partition);
+                return;
+            } else {
+                cancel(topic, id, partition, move);
                 return;
             }
             state = state.withMove(id, null);
@@ -122,19 +126,26 @@ final class Reassignments {
     }
 
     /**
-     * Cancels a reassignment, or returns false if the partition may depend on a new replica. An in-sync new replica may
+     * A reassignment cannot be cancelled if the partition may depend on a new replica. An in-sync new replica may
      * be compensating for an out-of-sync old replica. In a leaderless partition, a new replica may hold the only
      * remaining log.
      */
-    private boolean cancel(TopicImage topic, TopicPartitionId id, PartitionImage partition, ReplicaChange move) {
+    private boolean canCancel(PartitionImage partition, ReplicaChange move) {
         List<Integer> isr = partition.isr().stream().filter(move.from()::containsInt).toList();
         long activeInSync = isr.stream().filter(survey.image().cluster()::isActive).count();
-        if (!partition.hasLeader()
-                || move.added().stream().anyMatch(partition::mayBeElected) && activeInSync < move.from().size()) {
-            return false;
-        }
-        add(changes.canceller(topic, partition, move.from()).change(id.topicId(), id.partitionId()));
-        return true;
+        return partition.hasLeader()
+                && (move.added().stream().noneMatch(partition::mayBeElected) || activeInSync == move.from().size());
+    }
+
+    /** The balancer keeps ownership of a cancellation that waits, so that it can replace a broker that has died. */
+    private void cancel(TopicImage topic, TopicPartitionId id, PartitionImage partition, ReplicaChange move) {
+        MetadataRecord record = changes.canceller(topic, partition, move.from()).change(id.topicId(), id.partitionId());
+        add(record);
+        state = state.withMove(id, isChangingAfter(partition, record) ? move.cancelled() : null);
+    }
+
+    private static boolean isChangingAfter(PartitionImage partition, @Nullable MetadataRecord record) {
+        return record != null && partition.changedBy((PartitionChangeRecord) record.value()).assignment().isChanging();
     }
 
     /**
@@ -191,9 +202,10 @@ final class Reassignments {
         started++;
         ReplicaChange earlier = continuing.remove(move.id());
         state = state.withMove(move.id(), null);
-        if (record != null && partition.changedBy((PartitionChangeRecord) record.value()).assignment().isChanging()) {
+        if (isChangingAfter(partition, record)) {
+            MoveReason reason = earlier == null || earlier.isCancelled() ? move.change().reason() : earlier.reason();
             state = state.withMove(move.id(),
-                    earlier == null ? move.change() : new ReplicaChange(earlier.reason(), earlier.from(), move.to()));
+                    earlier == null ? move.change() : new ReplicaChange(reason, earlier.from(), move.to()));
             count(move.id(), move.change(), partition);
             move.change().added().forEach(broker -> inflow(broker).startedNow++);
         }

@@ -96,8 +96,9 @@ final class Stalls {
         List<Integer> behind = move.to().stream().filter(broker -> !partition.isr().containsInt(broker)).toList();
         List<Integer> copying = behind.stream().filter(move.added()::contains).toList();
         if (behind.isEmpty()) {
-            // The leader is about to confirm the removal of the old replicas.
-            return null;
+            return hasStoppedGaining
+                    ? "is waiting for leader " + partition.leader() + " to confirm the removal of the old replicas"
+                    : null;
         }
         if (copying.isEmpty()) {
             return "keeps its old replicas, because too few of the others are in sync; behind are " + behind;

@@ -16,6 +16,7 @@ import dev.seedlog.metadata.MetadataImage;
 import dev.seedlog.metadata.MetadataRecord;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
+import dev.seedlog.metadata.TopicPartitionId;
 import dev.seedlog.wire.Api;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.IntList;
@@ -35,6 +36,8 @@ import dev.seedlog.wire.message.ListPartitionReassignmentsResponse.OngoingTopicR
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,7 @@ public final class AlterPartitionReassignmentsHandler {
     private final MetadataImage image;
     private final LeadershipChanges changes;
     private final RecordList records = new RecordList();
+    private final Set<TopicPartitionId> requested = new TreeSet<>();
 
     AlterPartitionReassignmentsHandler(MetadataImage image, ConfigSchema schema) {
         this.image = image;
@@ -96,6 +100,11 @@ public final class AlterPartitionReassignmentsHandler {
             if (topic == null || partition == null) {
                 throw new RejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "There is no partition " + name + "-" + asked.partitionIndex() + ".");
+            }
+            if (!requested.add(new TopicPartitionId(topic.id(), asked.partitionIndex()))) {
+                // Two changes that are based on the same state could combine into an assignment that nobody requested.
+                throw new RejectedException(ErrorCode.INVALID_REQUEST,
+                        "The request contains partition " + name + "-" + asked.partitionIndex() + " more than once.");
             }
             MetadataRecord record =
                     asked.replicas() == null ? cancel(topic, partition, asked.partitionIndex())

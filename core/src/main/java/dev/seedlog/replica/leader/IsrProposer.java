@@ -82,8 +82,14 @@ final class IsrProposer {
         }
     }
 
+    /** A corrupt leader is about to resign, and must not confirm the removal of the replicas that can repair it. */
+    private boolean wouldRemoveRepairSource() {
+        return !log.damage().isEmpty() && leader.hasUndamagedFollower()
+                && replicas().isReassignmentReady(leader.minInsyncReplicas());
+    }
+
     private void proposeUnchanged() {
-        if (!replicas().isProposing() && !leader.isEpochEnded()) {
+        if (!replicas().isProposing() && !leader.isEpochEnded() && !wouldRemoveRepairSource()) {
             log.probes().report(LOG, new ReplicaEvent.ProposedSameIsr(log.partition(), context.brokerId()));
             propose(replicas().unchanged());
         }

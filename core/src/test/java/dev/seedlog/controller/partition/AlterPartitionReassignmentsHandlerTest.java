@@ -165,6 +165,21 @@ class AlterPartitionReassignmentsHandlerTest {
         assertEquals(IntList.of(0, 1), partition().replicas());
     }
 
+    /** Both changes would be based on the same state, and their combination would drop broker 2. */
+    @Test
+    void aSecondEntryForTheSamePartitionIsRejected() {
+        var request = AlterPartitionReassignmentsRequest.builder().topics(List.of(ReassignableTopic.builder()
+                .name("orders").partitions(List.of(
+                        ReassignablePartition.builder().replicas(IntList.of(0, 1, 3)).build(),
+                        ReassignablePartition.builder().replicas(IntList.of(2, 1, 0)).build()))
+                .build())).build();
+
+        var results = cluster.respond(AlterPartitionReassignmentsHandler.CALL, request).responses().get(0).partitions();
+
+        assertEquals(ErrorCode.INVALID_REQUEST, error(results.get(1).errorCode()));
+        assertEquals(IntList.of(0, 1, 3), partition().assignment().target());
+    }
+
     @Test
     void badAssignmentsAreRejectedAndChangeNothing() {
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error(move(3, 3).errorCode()));

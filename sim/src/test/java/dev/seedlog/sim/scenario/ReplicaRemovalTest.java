@@ -146,6 +146,36 @@ class ReplicaRemovalTest {
     }
 
     @Test
+    void theBalancerReplacesADeadBrokerThatBlocksItsCancellation() {
+        try (var t = prepare(Removal.CANCEL_IN_THE_BALANCER)) {
+            SimulatedNode leader = t.leaderOf(PARTITION).powerCut();
+            Removal.CANCEL_IN_THE_BALANCER.request.accept(t);
+            t.expect(leader).fenced();
+            t.cluster().heal();
+
+            balance(t, BalancerCalls.ofBroker(BalancerAction.DECOMMISSION, leader.id()));
+            t.cluster().awaitUntil(() -> t.cluster().metadata().cluster().broker(leader.id()) == null);
+        }
+    }
+
+    @Test
+    void aReplicaThatIsRemovedAfterAnUncleanElectionIsQuarantined() {
+        try (var t = prepare(Removal.LOWER_THE_FACTOR_TO_ONE)) {
+            t.cluster().allowDataLoss();
+            t.operator().configureTopic("orders", "unclean.leader.election.enable", "true");
+            t.node(3).stop();
+            t.node(2).isolate();
+            reassign(t, 4);
+            t.cluster().awaitUntil(() -> partition(t).replicas().equals(List.of(4)));
+
+            SimulatedNode removed = t.node(2).heal();
+            t.cluster().awaitUntil(() -> removed.logDirs().stream()
+                    .flatMap(path -> removed.disk().names(path, true).stream())
+                    .anyMatch(name -> name.contains(PARTITION + "+no-replica")));
+        }
+    }
+
+    @Test
     void aLeaderInMaintenanceConfirmsTheRemovalIfNoOtherReplicaRemains() {
         try (var t = prepare(Removal.LOWER_THE_FACTOR_TO_ONE)) {
             t.balancer().execute(BalancerAction.BEGIN_MAINTENANCE, t.node(3));

@@ -10,6 +10,7 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.base.TopicPartition;
 import dev.seedlog.client.admin.GroupCalls;
 import dev.seedlog.client.admin.PlacementCalls;
+import dev.seedlog.env.event.RepairEvent.FoundDamage;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.node.GiveUpProgram;
 import dev.seedlog.record.BatchBuilder;
@@ -22,12 +23,14 @@ import dev.seedlog.sim.driver.SimulatedNode;
 import dev.seedlog.sim.driver.TopicSpec;
 import dev.seedlog.wire.ErrorCode;
 import dev.seedlog.wire.frame.Dialect;
+import dev.seedlog.wire.message.AlterPartitionReassignmentsResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -316,6 +319,41 @@ class DamagedCompactedLogsTest {
         assertEquals(ErrorCode.CORRUPT_MESSAGE.code(),
                 topic.fetch(leader, 13, 7, -1).responses().get(0).partitions().get(0).errorCode());
         ALL.forEach(id -> assertEquals(0, replica(id).setAsideBytes()));
+    }
+
+    @Test
+    void aReassignmentAmongCorruptReplicasSettles() {
+        cluster.allowUnavailable("prices");
+        start("compact", ALL);
+        damageAllReplicasAt(7);
+
+        cluster.call(PlacementCalls.reassign(new TopicPartition("prices", 0), List.of(leader() % 3 + 1)));
+        cluster.runFor(Duration.ofSeconds(20));
+        int leaderEpoch = partition().leaderEpoch();
+        cluster.runFor(Duration.ofSeconds(40));
+
+        assertEquals(leaderEpoch, partition().leaderEpoch());
+        put("later");
+    }
+
+    @Test
+    void aCorruptLeaderDoesNotConfirmTheRemovalOfIntactReplicas() {
+        start("compact", ALL);
+        fillTo(30);
+        letCleanersRun();
+        int leader = leader();
+        // The leader's resignation reaches the controller after the reassignment, and is rejected as outdated.
+        cluster.node(leader).slowLinkTo(cluster.node(4), 50);
+        var isDetected = new AtomicBoolean();
+        cluster.world().observe((node, event) -> isDetected.compareAndSet(false, event instanceof FoundDamage));
+        replica(leader).flip(7, IN_RECORD);
+        cluster.stepUntil(isDetected::get);
+        var reassignment = PlacementCalls.reassign(new TopicPartition("prices", 0), List.of(leader));
+        cluster.call(cluster.node(4).controllerAddress(), reassignment.api(), 0, reassignment.request((short) 0),
+                AlterPartitionReassignmentsResponse::read);
+
+        cluster.awaitUntil(() -> partition().replicas().equals(List.of(leader)));
+        assertEquals(0, cluster.node(leader).metric(DAMAGED));
     }
 
     @Test
