@@ -65,8 +65,8 @@ final class NodeDirectories implements LogDirectory.Listener {
     private final Map<String, MetaProperties> found = new LinkedHashMap<>();
     /** The cluster id, or null until it has been read, generated or received from a controller. */
     private @Nullable String clusterId;
-    /** The number of directories that are still being opened. */
-    private int opening;
+    /** The paths of the directories that are neither open nor offline yet. */
+    private final Set<String> opening = new LinkedHashSet<>();
 
     NodeDirectories(ShardEnv env, NodeConfig config, @Nullable Listener listener) {
         this.env = env;
@@ -179,7 +179,7 @@ final class NodeDirectories implements LogDirectory.Listener {
      * @param metadataDirectoryId the id for a new metadata directory; null to generate a random id
      */
     void open(List<String> chosen, @Nullable Uuid metadataDirectoryId) {
-        opening = chosen.size();
+        opening.addAll(chosen);
         for (String path : chosen) {
             all.add(new LogDirectory(env, path, NodeLimits.of(env, config).ofDirectory(env.shards().count()),
                     intervals(config.config()), this));
@@ -191,7 +191,7 @@ final class NodeDirectories implements LogDirectory.Listener {
                         () -> StoredMetadata.isOfKafka(env.disk(), directory.path()));
             } catch (LogDirectoryOffline e) {
                 // The listener has already been notified. The node can still use the other directories.
-                opened();
+                finishOpening(directory);
             }
         }
     }
@@ -287,16 +287,18 @@ final class NodeDirectories implements LogDirectory.Listener {
 
     @Override
     public void onOpen(LogDirectory directory) {
-        opened();
+        finishOpening(directory);
     }
 
     @Override
     public void onOffline(LogDirectory directory, LogDirectoryOffline reason) {
         requireNonNull(listener).onDirectoryOffline(directory, reason);
+        finishOpening(directory);
     }
 
-    private void opened() {
-        if (--opening == 0) {
+    /** Stops waiting for a directory. Only the first call for each directory has an effect. */
+    private void finishOpening(LogDirectory directory) {
+        if (opening.remove(directory.path()) && opening.isEmpty()) {
             requireNonNull(listener).onAllOpen();
         }
     }

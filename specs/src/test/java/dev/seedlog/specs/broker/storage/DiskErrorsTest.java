@@ -135,6 +135,23 @@ class DiskErrorsTest extends SingleNodeTest {
     }
 
     @Test
+    void aFailedFlushInOneDirectoryDoesNotBlockStartup() {
+        createTopic("t", PARTITIONS);
+        produceToAll();
+        node.stop();
+        node.disk().faults().where(path -> path.startsWith(OTHER_DIRECTORY)).failFlushes(1000);
+        startAgain();
+        assertEquals(1, node.metrics().get("kafka.log:type=LogManager,name=OfflineLogDirectoryCount"));
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            assertEquals(isOnOther(partition), produce(partition).errorCode() != 0, "partition " + partition);
+        }
+        node.disk().faults().clear();
+        node.stop();
+        startAgain();
+        assertNothingAcknowledgedIsLost();
+    }
+
+    @Test
     void replicasInAFailedDirectoryAreOffline() {
         createTopic("t", PARTITIONS);
         node.disk().faults().where(path -> path.startsWith(OTHER_DIRECTORY)).failWrites(1000);
