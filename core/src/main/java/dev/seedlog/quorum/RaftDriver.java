@@ -496,9 +496,9 @@ public final class RaftDriver implements PartitionLog.Listener, RaftEffects.Driv
         return state == State.RUNNING && requireKernel().role() == RaftRole.LEADER;
     }
 
-    /** The role in the quorum as Kafka names it, such as "leader". */
+    /** The role in the quorum as Kafka names it, such as "leader"; "unattached" until the kernel exists. */
     String role() {
-        return requireKernel().role().name().toLowerCase(Locale.ROOT);
+        return (kernel == null ? RaftRole.UNATTACHED : kernel.role()).name().toLowerCase(Locale.ROOT);
     }
 
     /** The leader's address on the quorum listener, or null if the leader is unknown or is this node. */
