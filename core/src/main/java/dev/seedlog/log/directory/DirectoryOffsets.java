@@ -242,9 +242,12 @@ final class DirectoryOffsets {
         return logs;
     }
 
+    /** Encodes the recovery points. In a checkpoint without a checksum, {@link #hintsFor} reads 0 as unknown. */
     private byte[] encodePoints() {
         SortedMap<TopicPartition, Long> points = offsets(LogOffsets::recoveryPoint);
-        return usedByKafka.isEmpty() ? OffsetCheckpoint.encode(points) : OffsetCheckpoint.encodeWithoutChecksum(points);
+        boolean hasChecksum = usedByKafka.isEmpty() && !points.containsValue(LogOffsets.NOT_KNOWN);
+        points.replaceAll((partition, point) -> Math.max(point, 0));
+        return hasChecksum ? OffsetCheckpoint.encode(points) : OffsetCheckpoint.encodeWithoutChecksum(points);
     }
 
     /** Encodes the log starts, without those that are unknown. */
@@ -266,10 +269,10 @@ final class DirectoryOffsets {
     /**
      * Writes the recovery point checkpoint. If the checkpoint was lost, the write is skipped until every affected log
      * has been flushed. Writing a recovery point of 0 instead would make compaction gaps look like data loss after a
-     * power failure.
+     * power failure. A readable checkpoint is always replaced, because recovery would trust its stale offsets.
      */
     private void writePointsFile(DiskDone done) {
-        if (offsets(LogOffsets::recoveryPoint).containsValue(LogOffsets.NOT_KNOWN)) {
+        if (pointsAreLost && offsets(LogOffsets::recoveryPoint).containsValue(LogOffsets.NOT_KNOWN)) {
             done.onDone(null);
         } else {
             recoveryPoints.write(done);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seedlog.base.TopicPartition;
 import dev.seedlog.env.SeededRandom;
 import dev.seedlog.env.event.LogEvent.DeletionCause;
 import dev.seedlog.log.Batches;
@@ -12,6 +13,7 @@ import dev.seedlog.log.MemoryDisk;
 import dev.seedlog.log.PartitionLog;
 import dev.seedlog.log.config.LogConfig;
 import dev.seedlog.log.file.LogFileNames;
+import dev.seedlog.log.file.LogOffsets;
 import dev.seedlog.log.segment.DamagedRange;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -249,6 +251,30 @@ class MissingLogFilesTest extends RestartedDirectoryTest {
             assertEquals(4, log.logEndOffset(), "after " + turns + " turns");
             assertEquals(List.of(), log.damage().all(), "after " + turns + " turns");
         }
+    }
+
+    @Test
+    void aStaleKafkaCheckpointIsReplacedWhileAnotherRecoveryPointIsUnknown() {
+        writtenAndFlushed();
+        disk.kill();
+        disk.put(LogWorld.PATH + "/" + LogFileNames.RECOVERY_POINTS,
+                "0\n1\norders 0 1\n".getBytes(StandardCharsets.UTF_8));
+        world.config = world.config.withCleanupPolicy(false, true);
+        PartitionLog log = world.start().load();
+        world.directory.report(new TopicPartition("unflushed", 0), new LogOffsets(LogOffsets.NOT_KNOWN, 0, 0));
+        log.requestFlush();
+        world.turns(10);
+
+        // Imitates a compaction, which writes the checkpoints and then removes the segment at offset 2.
+        world.directory.cleaned(LogWorld.PARTITION, 3, failure -> {});
+        world.directory.checkpoint(failure -> {});
+        world.turns(10);
+        disk.cutPower(new SeededRandom(1));
+        disk.delete(LogFileNames.file(log.directory(), 2, LogFileNames.LOG));
+
+        log = world.start().load();
+        assertEquals(4, log.logEndOffset());
+        assertEquals(List.of(), log.damage().all());
     }
 
     @Test
