@@ -132,8 +132,8 @@ public final class LogDeleter {
     /**
      * Deletes a directory and its files, unless an operator has already done so to free disk space.
      *
-     * @param withTopic if false, quarantined files whose records were not re-fetched are kept, and the directory that
-     *     contains them is quarantined
+     * @param withTopic if false, quarantined files are kept, and the directory that contains them is quarantined. This
+     *     includes files named {@code refetched}, because the log may have lost their records since they were verified
      */
     static void deleteNow(Disk disk, String directory, boolean withTopic) {
         if (!disk.exists(directory)) {
@@ -141,7 +141,7 @@ public final class LogDeleter {
         }
         List<String> kept = new ArrayList<>();
         for (DirectoryEntry entry : disk.list(directory)) {
-            if (!withTopic && LogFileNames.isStraySegment(entry.name()) && !LogFileNames.isRefetched(entry.name())) {
+            if (!withTopic && LogFileNames.isStraySegment(entry.name())) {
                 kept.add(entry.name());
             } else if (!entry.name().equals(LogFileNames.PARTITION_METADATA)) {
                 SmallFiles.deleteIfExists(disk, directory + "/" + entry.name());

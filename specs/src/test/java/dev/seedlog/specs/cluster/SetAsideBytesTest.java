@@ -216,6 +216,23 @@ class SetAsideBytesTest {
         assertTrue(files(2).stream().anyMatch(name -> LogFileNames.offsetOf(name) == 10));
     }
 
+    @Test
+    void theOnlyIntactCopyInARefetchedFileSurvivesAReassignment() {
+        cluster.allowDataLoss().allowUnavailable("orders");
+        start();
+        restartWithLimit(2, BATCHES);
+        loseASegment();
+        expectSetAside(2, 2 * SEGMENT_BATCHES, 2 * SEGMENT_BATCHES);
+        List<String> refetched = files(2);
+
+        flip(1, 12, IN_RECORD);
+        flip(2, 12, IN_RECORD);
+        cluster.call(PlacementCalls.reassign(new TopicPartition("orders", 0), List.of(1)));
+        cluster.runFor(Duration.ofSeconds(70));
+        assertTrue(disk(2).names("/data", true).stream().filter(name -> name.endsWith(LogFileNames.STRAY))
+                .anyMatch(name -> disk(2).names("/data/" + name, false).containsAll(refetched)));
+    }
+
     /** The power fails a little later each time, until the files are deleted before it. */
     @Test
     void aRestartedBrokerContinuesToApplyTheLimit() {
