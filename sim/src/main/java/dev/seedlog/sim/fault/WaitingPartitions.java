@@ -1,10 +1,7 @@
 package dev.seedlog.sim.fault;
 
 import dev.seedlog.base.Nanos;
-import dev.seedlog.base.TopicPartition;
-import dev.seedlog.base.Uuid;
 import dev.seedlog.env.event.RepairEvent;
-import dev.seedlog.env.event.ReplicaEvent;
 import dev.seedlog.metadata.PartitionImage;
 import dev.seedlog.metadata.TopicImage;
 import dev.seedlog.replica.BrokerSideRecovery;
@@ -20,15 +17,14 @@ import java.util.function.Consumer;
 
 /**
  * Simulates the operator of a mixed cluster. Under an Apache Kafka controller, two situations need the manual steps in
- * {@code specs/guides/move.md}. The operator acts only on a broker's warning, so a partition that is stuck for another
+ * {@code specs/guides/migrate.md}. The operator acts only on a broker's warning, so a partition that is stuck for another
  * reason still fails the run.
  *
  * <ul>
  * <li>A leader with a corrupt log cannot resign. The operator restarts that broker.
  * <li>The last eligible replica is incomplete, and another replica has a better log ({@link BrokerSideRecovery}). The
- *     operator restarts the active controller as a Seedlog node. Within the fault budget no broker loses records, so
- *     this is accepted only if the broker crashed before it created the log. The broker cannot distinguish that case
- *     from a deleted log.
+ *     operator restarts the active controller as a Seedlog node. This happens only beyond the fault budget.
+ *     Within the budget, such a partition is an availability defect and must fail the run.
  * </ul>
  */
 final class WaitingPartitions {
@@ -40,16 +36,8 @@ final class WaitingPartitions {
     private final ServerCluster cluster;
     private final Consumer<ServerNode> restart;
     private final boolean isBeyondBudget;
-    /** Replicas that have been a leader or a follower, and so have had a log. */
-    private final Set<ReplicaId> startedReplicas = new LinkedHashSet<>();
-    /** Replicas that were reported as incomplete without ever having been a leader or a follower. */
-    private final Set<ReplicaId> neverStartedReplicas = new LinkedHashSet<>();
     /** The warnings of corrupt leaders that the operator has not handled yet. */
     private final Set<RepairEvent.FailedToResign> failedResignations = new LinkedHashSet<>();
-
-    /** Identifies a replica, even if its topic is deleted and created again. */
-    private record ReplicaId(Uuid topicId, int partition, int brokerId) {
-    }
 
     WaitingPartitions(SimWorld world, ServerCluster cluster, boolean isBeyondBudget, Consumer<ServerNode> restart) {
         this.world = world;
@@ -59,43 +47,20 @@ final class WaitingPartitions {
         world.observe((node, event) -> {
             if (event instanceof RepairEvent.FailedToResign failed) {
                 failedResignations.add(failed);
-            } else if (event instanceof ReplicaEvent.BecameLeader leader) {
-                startedReplicas.add(replicaId(leader.partition(), leader.brokerId()));
-            } else if (event instanceof ReplicaEvent.BecameFollower follower) {
-                startedReplicas.add(replicaId(follower.partition(), follower.brokerId()));
-            } else if (event instanceof ReplicaEvent.ReportedIncomplete report) {
-                ReplicaId replica = replicaId(report.partition(), report.brokerId());
-                if (startedReplicas.contains(replica)) {
-                    neverStartedReplicas.remove(replica);
-                } else {
-                    neverStartedReplicas.add(replica);
-                }
             }
         });
-    }
-
-    private ReplicaId replicaId(TopicPartition partition, int brokerId) {
-        Uuid topicId = cluster.metadata().newest().topics().idByName().getOrDefault(partition.topic(), Uuid.ZERO);
-        return new ReplicaId(topicId, partition.partition(), brokerId);
     }
 
     /** Looks for new warnings until the run ends. */
     void watch() {
         long warnings = world.probes().count(WARNING_PROBE);
         world.in(INTERVAL_NANOS, () -> {
-            if (world.probes().count(WARNING_PROBE) > warnings
-                    && (isBeyondBudget || neverStartedReplicas.stream().anyMatch(this::isBlockingElection))) {
+            if (isBeyondBudget && world.probes().count(WARNING_PROBE) > warnings) {
                 replaceActiveController();
             }
             restartCorruptLeaders();
             watch();
         });
-    }
-
-    private boolean isBlockingElection(ReplicaId replica) {
-        PartitionImage partition =
-                cluster.metadata().newest().topics().partition(replica.topicId(), replica.partition());
-        return partition != null && partition.needsUncleanRecovery() && partition.isIncomplete(replica.brokerId());
     }
 
     private void restartCorruptLeaders() {

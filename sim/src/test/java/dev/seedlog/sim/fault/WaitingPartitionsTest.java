@@ -48,8 +48,9 @@ class WaitingPartitionsTest {
         t.consumer().expectReadsExactly(3);
     }
 
+    /** Pins a known availability defect (seed 770016) and the workaround in the migration guide. */
     @Test
-    void replacesTheControllerIfTheLastLeaderNeverCreatedItsLog() {
+    void partitionWaitsForASeedlogControllerIfTheLastLeaderNeverCreatedItsLog() {
         t.node(2).isolateFrom(t.node(CONTROLLER));
         t.topic("orders", partitions(1), replicas(2), minIsr(1));
         t.producerPinnedTo(t.expectLeader("orders-0", t.node(1))).acksLeader().send(1).expectAcked(1);
@@ -57,7 +58,8 @@ class WaitingPartitionsTest {
         t.node(2).kill().heal().start();
         t.node(1).start();
 
-        t.cluster().awaitUntil("the controller runs Seedlog", () -> !t.node(CONTROLLER).server().imitatesKafka());
+        t.runFor(5_000).expectLeaderless("orders-0", 30_000);
+        t.node(CONTROLLER).speak(Dialect.SEEDLOG).restart();
         t.expectIsr("orders-0", t.node(1), t.node(2));
     }
 
