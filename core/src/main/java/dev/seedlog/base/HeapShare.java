@@ -1,18 +1,19 @@
 package dev.seedlog.base;
 
 /**
- * The table that divides a node's heap among its budgets. The shares add up to one heap on a node with both roles. A
- * setting can replace a share, and then the sum is the operator's concern.
+ * Divides a node's heap among its memory budgets. Each constant is the default size of one budget, as a fraction of the
+ * heap. On a combined broker and controller, the heap budgets add up to the entire heap. An operator who overrides a
+ * budget with a setting is responsible for keeping the total within the heap.
  *
- * <p>A process has as much direct memory as heap. Connections may have their whole budgets in either, and the direct
- * shares divide the rest.
+ * <p>The process is assumed to have as much direct memory as heap. Connections may use their entire budgets in either
+ * kind of memory, and the {@code DIRECT} budgets divide the remaining direct memory.
  */
 public enum HeapShare {
     /** Topics, ACLs, users and tokens. */
     METADATA(4, Kind.OWN),
     /** The replicas of a broker, each with one segment. */
     REPLICAS(12, Kind.LENT),
-    /** The further segments of all logs. */
+    /** The additional segments of all logs, beyond each replica's first segment. */
     SEGMENTS(4, Kind.OWN),
     /** Groups with their members and offsets. */
     GROUPS(8, Kind.LENT),
@@ -34,26 +35,26 @@ public enum HeapShare {
     CONTROLLER_CLIENTS(6, Kind.OWN),
     /** The reserve for the connections and requests of other nodes, which clients cannot take. */
     NODES(5, Kind.OWN),
-    /** The connections, requests and fetch sessions of clients, if no other share has room to lend. */
+    /** Client connections, requests and fetch sessions. This minimum applies when the other budgets are full. */
     CLIENTS(3, Kind.OWN),
     /** The cached records of segments in an object store. */
     REMOTE_CHUNKS(6, Kind.DIRECT),
-    /** The keys of the logs that are being compacted. */
+    /** The compaction key maps. */
     CLEANER_KEYS(4, Kind.DIRECT),
-    /** The responses that followers are receiving. */
+    /** The fetch responses that followers are receiving. */
     FOLLOWERS(7, Kind.DIRECT),
     /** The free buffers that wait for the next frame or send. */
     POOLS(4, Kind.DIRECT),
-    /** The records that are too large for their shard's parts of the other shares. The shards do not divide it. */
+    /** Records that are too large for a shard's portion of the other budgets. This budget is node-wide. */
     LARGE_RECORDS(28, Kind.BORROWED);
 
-    /** The memory that a share comes from. */
+    /** The kind of memory that backs a budget. */
     enum Kind {
         /** The heap. */
         OWN,
-        /** The heap; others borrow the unused part. */
+        /** The heap. Clients and large records may use whatever this budget leaves unused. */
         LENT,
-        /** The heap that clients and lent shares leave unused. */
+        /** The heap that clients and the {@code LENT} budgets leave unused. */
         BORROWED,
         /** Direct memory. */
         DIRECT
@@ -75,7 +76,7 @@ public enum HeapShare {
         return kind;
     }
 
-    /** This share of a heap, in bytes. */
+    /** The size of this budget for a given heap size, in bytes. */
     public long of(long heapBytes) {
         return heapBytes / PARTS * parts;
     }
@@ -86,7 +87,8 @@ public enum HeapShare {
     }
 
     /**
-     * The memory of clients. They borrow what stored state leaves unused, because an eviction can return it at once.
+     * The memory available to clients. Clients may use whatever the stored state leaves unused, because evicting
+     * clients frees that memory immediately.
      *
      * @param stateBytes the size of the replicas, groups, share states, transactional ids and producer ids in this heap
      */

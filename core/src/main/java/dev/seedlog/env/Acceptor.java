@@ -6,6 +6,6 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Acceptor {
 
-    /** Returns the handler of a new connection, or null to close it at once. */
+    /** Returns the handler of a new connection, or null to close it immediately. */
     @Nullable ConnectionHandler accept(Connection connection);
 }

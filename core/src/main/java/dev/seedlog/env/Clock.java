@@ -1,14 +1,17 @@
 package dev.seedlog.env;
 
-/** A node's clocks. Both are read once at the beginning of a turn and do not change during it. */
+/**
+ * A node's monotonic clock and wall clock. Both are read once at the start of each event loop iteration and stay
+ * constant during that iteration.
+ */
 public interface Clock {
 
     /** Monotonic time in nanoseconds since an arbitrary start, for all deadlines. */
     long nanoTime();
 
     /**
-     * The monotonic time within a turn, in nanoseconds, to measure how long the shard works on something. The result
-     * must have no effect on decisions that have to be right. A simulated shard advances it with each call.
+     * Monotonic time in nanoseconds that also advances within an event loop iteration, for measuring how long the shard
+     * works on something. Correctness must never depend on the result. In simulation, it advances with each call.
      */
     default long workNanos() {
         return nanoTime();

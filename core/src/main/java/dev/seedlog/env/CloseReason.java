@@ -1,6 +1,6 @@
 package dev.seedlog.env;
 
-/** The reason for the end of a connection. The first five are external, the others are decisions of this node. */
+/** Why a connection was closed. The first five reasons are external; the rest are decisions made by this node. */
 public enum CloseReason {
     /** The peer closed the connection. */
     PEER_CLOSED,
@@ -14,7 +14,7 @@ public enum CloseReason {
     TLS_FAILED,
     /** No request arrived within {@code connections.max.idle.ms}. */
     IDLE,
-    /** A login, a request or a response made no progress in time. */
+    /** Authentication, a request or a response made no progress in time. */
     STALLED,
     /** The peer violated the protocol. */
     PROTOCOL_ERROR,

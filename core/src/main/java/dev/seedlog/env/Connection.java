@@ -5,7 +5,7 @@ import dev.seedlog.base.Outbound;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a byte stream. After it was closed by either side, all calls are ignored. */
+/** One end of a TCP connection. Once either side has closed the connection, all calls are ignored. */
 public interface Connection {
 
     /** The number of the connection, unique on this shard. */
@@ -26,15 +26,15 @@ public interface Connection {
     }
 
     /**
-     * Queues a message, which is sent at the end of the turn.
+     * Queues a message, which is sent at the end of the event loop iteration.
      *
      * <p>If it is accepted, its bytes were copied and its file regions belong to the connection, which releases each
      * after it was sent or the connection was closed. If the file of a region is truncated before that, the connection
      * is closed.
      *
-     * @return false if the queue is full because the peer does not read. Nothing is queued then, and {@link
-     *     ConnectionHandler#onWritable()} is called when there is room. A closed connection returns true and drops the
-     *     message.
+     * @return false if the queue is full because the peer does not read. Nothing is queued then, and
+     *     {@link ConnectionHandler#onWritable()} is called when the queue has capacity again. A closed connection
+     *     returns true and drops the message.
      */
     boolean trySend(Outbound message);
 
@@ -43,13 +43,15 @@ public interface Connection {
 
     /**
      * The memory of this process that the connection keeps: the buffers of queued messages, and the state of TLS. It
-     * can grow at the end of a turn, if the socket does not take all that is queued.
+     * can grow at the end of an event loop iteration, if the socket does not take all that is queued.
      */
     default long memoryBytes() {
         return queuedBytes();
     }
 
-    /** Stops reading after this turn, which puts back-pressure on the peer, until {@link #resumeReads()}. */
+    /**
+     * Stops reading after this event loop iteration, which puts backpressure on the peer, until {@link #resumeReads()}.
+     */
     void pauseReads();
 
     /** Continues reading after {@link #pauseReads()}. */
@@ -72,6 +74,6 @@ public interface Connection {
     /** Stops reading, sends the queued messages, then closes. The handler is not called again. */
     void closeAfterSends(CloseReason why);
 
-    /** Closes at once and drops queued messages. The handler is not called again. */
+    /** Closes immediately and drops queued messages. The handler is not called again. */
     void close(CloseReason why);
 }

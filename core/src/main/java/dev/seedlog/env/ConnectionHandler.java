@@ -2,7 +2,10 @@ package dev.seedlog.env;
 
 import org.agrona.DirectBuffer;
 
-/** Callbacks of a connection. They are called on the connection's shard, in the network phase of a turn. */
+/**
+ * Receives the events of a connection. The callbacks run on the connection's shard, in the network phase of an event
+ * loop iteration.
+ */
 public interface ConnectionHandler {
 
     /** An outgoing connection is established. Not called for accepted ones. */
@@ -10,18 +13,18 @@ public interface ConnectionHandler {
     }
 
     /**
-     * Bytes arrived. They are valid until the end of this turn, and the handler may change them: a leader sets offsets
-     * in received batches. Bytes received with {@link Connection#receiveInto} are valid as long as the buffer's owner
-     * keeps it.
+     * Bytes arrived. They are valid until the end of this event loop iteration, and the handler may change them: a
+     * leader sets offsets in received batches. Bytes received with {@link Connection#receiveInto} are valid as long as
+     * the buffer's owner keeps it.
      */
     void onBytes(DirectBuffer buffer, int offset, int length);
 
-    /** The queue has room again after a rejected send. */
+    /** The send queue has capacity again after a rejected send. */
     default void onWritable() {
     }
 
     /**
-     * The TLS handshake or the login failed. {@link #onClosed} follows.
+     * The TLS handshake or SASL authentication failed. {@link #onClosed} follows.
      *
      * @param reason the cause in words
      */

@@ -6,17 +6,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system with a page cache. Reads and writes take effect at once and survive the end of the process. Only
- * flushed data survives a power failure. Paths are separated by {@code /} and may be absolute.
+ * A file system with a page cache. Reads and writes take effect immediately, and written data survives a process crash.
+ * Only flushed data survives a power failure. Paths are separated by {@code /} and may be absolute.
  *
- * <p>A power failure may also undo the creation, renaming or deletion of a file until its directory was flushed, and a
- * truncation until file and directory were flushed.
+ * <p>A power failure may also undo the creation, renaming or deletion of a file unless the parent directory has been
+ * flushed. It may undo a truncation unless both the file and its directory have been flushed.
  *
  * <p>Every method throws {@link DiskException} if the disk fails.
  */
 public interface Disk {
 
-    /** The number of files and sockets that the process may have open at once. */
+    /** The number of files and sockets that the process may have open concurrently. */
     default int maxOpenFiles() {
         return Integer.MAX_VALUE;
     }
@@ -26,7 +26,7 @@ public interface Disk {
         return null;
     }
 
-    /** The absolute path of the directory in which relative paths begin. */
+    /** The absolute path of the directory against which relative paths are resolved. */
     default String workingDirectory() {
         return "/";
     }
@@ -69,7 +69,7 @@ public interface Disk {
     String fileSystemId(String directory);
 
     /**
-     * An id of the machine's current boot. While it is the same, unflushed writes can still be read.
+     * Identifies the host's current boot. As long as the id is unchanged, unflushed writes can still be read.
      *
      * @return an empty string if it is unknown
      */

@@ -2,7 +2,10 @@ package dev.seedlog.env;
 
 import org.jspecify.annotations.Nullable;
 
-/** Receives the result of an asynchronous disk operation, in the disk phase of a later turn of the same shard. */
+/**
+ * Receives the result of an asynchronous disk operation. The callback runs on the requesting shard, in the disk phase
+ * of a later event loop iteration.
+ */
 @FunctionalInterface
 public interface DiskDone {
 

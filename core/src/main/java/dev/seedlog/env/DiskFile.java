@@ -32,7 +32,7 @@ public interface DiskFile {
     /** The number of truncations since the file was opened. */
     long truncationGeneration();
 
-    /** Flushes the written bytes. The result arrives in a later turn. */
+    /** Flushes the written bytes. The result arrives in a later event loop iteration. */
     void flush(FlushDone done);
 
     /**
@@ -42,7 +42,7 @@ public interface DiskFile {
      */
     FileRegion region(long position, int length);
 
-    /** Loads a region into the page cache on another thread. The result arrives in a later turn. */
+    /** Loads a region into the page cache on another thread. The result arrives in a later event loop iteration. */
     void prefetch(FileRegion region, DiskDone done);
 
     /**

@@ -1,6 +1,6 @@
 package dev.seedlog.env;
 
-/** A lock on a directory. It ends with its release or with the process. */
+/** A lock on a directory, held until it is released or the process exits. */
 public interface DiskLock {
 
     void release();

@@ -1,6 +1,9 @@
 package dev.seedlog.env;
 
-/** Receives a document that was read on another thread. One of the methods is called, once, in a later turn. */
+/**
+ * Receives a small document, such as an OAuth token, that another thread has read from a file or URL. Exactly one
+ * method is called, once, in a later event loop iteration.
+ */
 public interface DocumentHandler {
 
     void onDocument(byte[] content);

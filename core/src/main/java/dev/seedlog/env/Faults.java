@@ -1,10 +1,13 @@
 package dev.seedlog.env;
 
-/** Rare paths that the simulator can force from inside production code (FoundationDB's "buggify"). */
+/**
+ * Fault injection points in production code. They let the simulator trigger legal but rarely executed code paths, like
+ * FoundationDB's "buggify".
+ */
 @FunctionalInterface
 public interface Faults {
 
-    /** Never forces a path, as in production. */
+    /** Never triggers a rare path. Production nodes use this instance. */
     Faults NONE = id -> false;
 
     /** Whether to take the rare path {@code id} now. */

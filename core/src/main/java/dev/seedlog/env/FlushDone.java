@@ -2,7 +2,10 @@ package dev.seedlog.env;
 
 import org.jspecify.annotations.Nullable;
 
-/** Receives the result of a file's flush, in the disk phase of a later turn of the same shard. */
+/**
+ * Receives the result of a file flush. The callback runs on the requesting shard, in the disk phase of a later event
+ * loop iteration.
+ */
 @FunctionalInterface
 public interface FlushDone {
 

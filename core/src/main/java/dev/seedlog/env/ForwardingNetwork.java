@@ -8,7 +8,10 @@ import dev.seedlog.env.store.ObjectStore;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A network that opens connections in its own way. Another network does everything else. */
+/**
+ * Base class for network decorators that change how outgoing connections are opened, for example to add TLS or SASL.
+ * All other operations are delegated to the underlying network.
+ */
 public abstract class ForwardingNetwork implements Network {
 
     private final Network network;

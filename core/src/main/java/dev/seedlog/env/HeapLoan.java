@@ -4,15 +4,16 @@ import dev.seedlog.base.HeapShare;
 import dev.seedlog.base.Nanos;
 
 /**
- * Memory that one piece of work borrows from the whole node, because its record is too large for its shard's budgets.
- * So the largest record depends on the heap, and not on the number of shards.
+ * A reservation of node-wide memory for processing a record that is too large for its shard's memory budgets.
+ * Reservations make the maximum record size depend on the heap size rather than on the number of shards.
  *
- * <p>All loans share {@link HeapShare#LARGE_RECORDS}, as far as stored state and clients leave it unused. Work needs
- * more memory as it proceeds: a frame of 100 MB is copied, decompressed and compressed again. So new requests may fill
- * only a third, and stored records two thirds. The rest lets begun work finish. A loan may exceed its part if all
- * others are small.
+ * <p>All reservations come from {@link HeapShare#LARGE_RECORDS}, limited to the memory that stored state and clients
+ * leave unused. An operation needs more memory as it proceeds: a 100 MB frame is copied, decompressed and recompressed.
+ * New requests may therefore fill only one third of the limit, and reads of stored batches two thirds. The remainder
+ * allows operations in progress to finish. A reservation may exceed its fraction if the total of all other reservations
+ * is small.
  *
- * <p>No queue spans the shards, so work that is denied tries again after {@link #RETRY_NANOS}.
+ * <p>There is no wait queue across shards, so a caller whose reservation is denied retries after {@link #RETRY_NANOS}.
  */
 public final class HeapLoan {
     /** The wait after a denial. */
@@ -22,19 +23,19 @@ public final class HeapLoan {
     private final Shards shards;
     private long bytes;
 
-    /** The work that needs the memory. */
+    /** What the memory is needed for, which determines how much of the limit may be used. */
     public enum Purpose {
         /** A request that is yet to be received. */
         REQUEST,
-        /** A batch that a log has already. As the only loan it is never denied, or its log would be stuck. */
+        /** A batch already in a log. Always granted if it is the only reservation, or the log would be stuck. */
         STORED_BATCH,
-        /** A further step for a batch that is in memory. */
+        /** The next processing step for a batch that is already in memory. */
         NEXT_STEP,
-        /** Memory that is allocated already. One such loan may exceed the limit. */
+        /** Memory that is already allocated. One such reservation may exceed the limit. */
         IN_USE
     }
 
-    /** An empty loan. */
+    /** Creates an empty reservation. */
     public HeapLoan(Shards shards) {
         this.shards = shards;
     }
@@ -43,7 +44,10 @@ public final class HeapLoan {
         return bytes;
     }
 
-    /** The limit of all loans beside the present state, if clients use nothing. Waiting for more is useless. */
+    /**
+     * The limit for all reservations, given the current stored state and no client memory use. There is no point in
+     * waiting for a larger reservation.
+     */
     public long maxBytes() {
         return limitBeside(0);
     }
@@ -53,7 +57,7 @@ public final class HeapLoan {
                 HeapShare.bytesBesideState(shards.memoryBytes(), shards.addTo(NodeTotal.STATE, 0)) - clientBytes);
     }
 
-    /** Raises the loan to at least this size. Returns false, and changes nothing, if the node has no room now. */
+    /** Grows the reservation to at least this size. Returns false and changes nothing if the memory is unavailable. */
     public boolean tryRaiseTo(long wantedBytes, Purpose purpose) {
         long moreBytes = wantedBytes - bytes;
         if (moreBytes <= 0) {
@@ -62,7 +66,7 @@ public final class HeapLoan {
         long limitBytes = limitBeside(shards.addTo(NodeTotal.CLIENTS, 0));
         // Adds first, so that two shards cannot both get the last bytes.
         long totalBytes = shards.addTo(NodeTotal.LOANS, moreBytes);
-        // Frames that wait may have borrowed a buffer for their first bytes, and must not block each other.
+        // Waiting frames may have reserved a buffer for their first bytes, and must not block each other.
         boolean isAlone = totalBytes - wantedBytes <= Math.max(0, limitBytes / MINOR_PART);
         boolean isGranted = switch (purpose) {
             case REQUEST -> totalBytes <= (isAlone ? limitBytes : limitBytes / 3);

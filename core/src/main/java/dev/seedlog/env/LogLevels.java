@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The levels of the process' loggers. Loggers are named after classes; a package is the parent of its loggers. */
+/** Reads and changes the process's log levels. Loggers are named after classes and inherit their package's level. */
 public interface LogLevels {
 
     /** The name of the parent of all loggers. */

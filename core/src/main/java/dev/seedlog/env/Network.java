@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * TCP connections: byte streams in chunks of any size, with resets, half-open peers and back-pressure. Messages are
- * sent at the end of the turn.
+ * A shard's access to TCP. Callers must expect bytes to arrive in chunks of any size, as well as connection resets,
+ * half-open connections and backpressure. Messages are sent at the end of the event loop iteration.
  */
 public interface Network {
 
@@ -33,9 +33,7 @@ public interface Network {
         throw new NetworkException("no shard of this node listens at " + at, null);
     }
 
-    /**
-     * The name by which other machines reach this one. This may block on DNS, so it is only for the start of a node.
-     */
+    /** The name by which other hosts reach this host. This may block on DNS, so call it only during startup. */
     default String hostName() {
         return "localhost";
     }
@@ -43,16 +41,16 @@ public interface Network {
     /**
      * Finds the addresses of a host, as in {@link Connection#remote()}.
      *
-     * @param found gets them at once if DNS is not needed, or else in a later turn; there are none if the name cannot
-     *     be resolved
+     * @param found receives the addresses, immediately if DNS is not needed and otherwise in a later event loop
+     *     iteration; the list is empty if the name cannot be resolved
      */
     default void findAddresses(String host, Consumer<List<String>> found) {
         found.accept(List.of(host));
     }
 
     /**
-     * The objects at a location. This is cheap and sends nothing: each request reports a store that cannot be used.
-     * Locations that are reached in the same way share their connections.
+     * Returns an object store client. This call is cheap and sends nothing; if the object store is unusable, each
+     * request reports the error. Locations with the same connection settings share their connections.
      */
     default ObjectStore objectStore(ObjectStoreConfig config) {
         throw new UnsupportedOperationException("no object store");
@@ -75,7 +73,7 @@ public interface Network {
 
     /**
      * Opens a connection. {@link ConnectionHandler#onConnected()} or {@link ConnectionHandler#onClosed(CloseReason)} is
-     * called in a later turn. Messages sent before that are queued.
+     * called in a later event loop iteration. Messages sent before that are queued.
      */
     Connection connect(HostPort to, ConnectionHandler handler);
 

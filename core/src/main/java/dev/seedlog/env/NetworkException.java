@@ -2,7 +2,7 @@ package dev.seedlog.env;
 
 import org.jspecify.annotations.Nullable;
 
-/** An address cannot be bound, or keys and certificates for TLS cannot be loaded. */
+/** Thrown when an address cannot be bound, or when TLS keys and certificates cannot be loaded. */
 public final class NetworkException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package dev.seedlog.env;
 
 import dev.seedlog.base.HostPort;
 
-/** The callbacks of a program to the process that runs it. */
+/** Lets a shard's program report readiness, shutdown and fatal errors to the process that hosts it. */
 public interface NodeControl {
 
     /** The node accepts clients at this address. */

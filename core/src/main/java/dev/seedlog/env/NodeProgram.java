@@ -4,6 +4,6 @@ package dev.seedlog.env;
 @FunctionalInterface
 public interface NodeProgram {
 
-    /** Called once for each shard, on its thread, before its first turn. */
+    /** Called once for each shard, on its thread, before its first event loop iteration. */
     ShardProgram createShard(ShardEnv env, NodeControl control);
 }

@@ -1,14 +1,14 @@
 package dev.seedlog.env;
 
-/** A number, mostly of bytes, that all shards of a process add to. It begins at 0. */
+/** Node-wide counters that all shards of a process update. Each counter starts at 0, and most count bytes. */
 public enum NodeTotal {
-    /** The stored state whose unused shares are lent. */
+    /** The size of the stored state, such as replicas and groups, whose unused budgets are available to clients. */
     STATE,
     /** The memory in the shards' budgets for clients. */
     CLIENTS,
     /** The memory of all {@link HeapLoan}s. */
     LOANS,
-    /** The memory that loans were denied so far. It grows while any work waits for one. */
+    /** The cumulative size of denied reservations. It keeps growing while any operation waits for a reservation. */
     DENIED,
     /** The records in the heap that fetches have read on other shards, until a response takes them. */
     COPIES,

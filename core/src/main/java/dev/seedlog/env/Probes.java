@@ -6,8 +6,9 @@ import dev.seedlog.env.event.LoggedEvent;
 import org.slf4j.Logger;
 
 /**
- * Counts rare paths, and reports events, leaders and high watermarks to the simulator, which compares replicas. A probe
- * that no simulated run hits shows a gap in the simulation.
+ * Hooks through which the simulator observes production code. Probes count how often rare code paths run; a probe that
+ * no simulated run hits reveals a coverage gap. They also report events, leader changes and high watermarks, so that
+ * the simulator can compare replicas.
  */
 @FunctionalInterface
 public interface Probes {
@@ -66,7 +67,7 @@ public interface Probes {
         // Only the simulator checks retention.
     }
 
-    /** A log has all records of a set-aside file again, so the file is about to be renamed or deleted. */
+    /** A log again contains all records of a quarantined file, so the file is about to be renamed or deleted. */
     default void refetched(Uuid topicId, String directory, String fileName) {
         // Only the simulator compares the file with the log.
     }

@@ -1,12 +1,12 @@
 package dev.seedlog.env;
 
 /**
- * The only source of randomness. Streams are forked by name, so that a new use in one component does not change the
- * numbers of another.
+ * The only source of randomness for broker code. Each component forks its own named stream, so that adding a random
+ * choice to one component does not change the numbers that other components get.
  */
 public interface RandomSource {
 
-    /** A random 64-bit number. On a real machine it cannot be predicted, so it is suitable for secrets. */
+    /** A random 64-bit number. Outside the simulator it is unpredictable, so it is suitable for secrets. */
     long nextLong();
 
     /**

@@ -9,19 +9,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether an unexpected exception fails one request or stops the node. The border is the first change of
- * durable or replicated state.
+ * Decides whether an unexpected exception fails only the current request or stops the node. The outcome depends on
+ * whether the code has started to change durable or replicated state.
+ *
  * <ul>
- * <li><b>The request fails</b> if a {@link RuntimeException} or a {@link StackOverflowError} is thrown while it is
- *     decoded, handled, forwarded, decided by a machine, completed in a later turn, or encoded. Its client gets
- *     UNKNOWN_SERVER_ERROR, or is disconnected if the response has no error code. The decision of a machine's timer
- *     fails in the same way and is retried, because clients have written the state that it reads.
- * <li><b>The node stops</b> at an {@link InvariantViolation}. Code that changes a log, the Raft state or a replicated
- *     machine turns every exception into one ({@link InvariantViolation#interrupted}), because the change may be half
- *     done. The node also stops at any other {@link Error}, and at an exception in work that serves no request.
+ *   <li><b>The request fails</b> if a {@link RuntimeException} or a {@link StackOverflowError} is thrown while the
+ *       request is decoded, handled, forwarded, evaluated by a state machine or completed asynchronously, or while the
+ *       response is encoded. The client gets UNKNOWN_SERVER_ERROR, or is disconnected if the response has no error
+ *       code. An exception while a state machine evaluates a timer is contained in the same way, because the timer
+ *       reads state that clients have written. The timer is then retried.
+ *   <li><b>The node stops</b> on an {@link InvariantViolation}. Code that changes a log, the Raft state or a replicated
+ *       state machine converts every exception to an invariant violation ({@link InvariantViolation#interrupted}),
+ *       because the change may be only partly applied. The node also stops on any other {@link Error}, and on an
+ *       exception in work that does not serve a request.
  * </ul>
  *
- * <p>A failed request is a bug all the same. It is logged and counted, and it ends a simulated run.
+ * <p>A request that fails in this way still indicates a bug. The failure is logged and counted, and it fails a
+ * simulated run.
  */
 public final class RequestFailures {
 

@@ -1,14 +1,16 @@
 package dev.seedlog.env;
 
 /**
- * All that the code of a shard can reach outside of itself. A class in {@code core} takes this record, or the parts
- * that it needs, and never calls the operating system. So it cannot tell a real node from a simulated one.
+ * A shard's only access to the outside world, and the basis of deterministic simulation testing. Classes in
+ * {@code core} take this record, or the parts that they need, and never call the operating system directly. They
+ * therefore cannot tell a real node from a simulated node.
  *
- * <p>No operation waits for the network or for a flush. Its result comes as a callback on the shard's own thread, in a
- * later {@linkplain ShardProgram turn}. The callbacks of a shard never overlap, so its state needs no lock.
+ * <p>No operation blocks on the network or on a flush. Results arrive as callbacks on the shard's own thread, in a
+ * later {@linkplain ShardProgram event loop iteration}. A shard's callbacks never run concurrently, so the shard's
+ * state needs no locks.
  *
- * <p>Invariant: equal results of these interfaces lead to equal calls of them. The simulator relies on that to repeat a
- * run.
+ * <p>Invariant: given the same results from these interfaces, the code makes the same calls to them. The simulator
+ * relies on this determinism to replay a run.
  *
  * @param clock the node's clocks
  * @param timers the shard's timers
@@ -16,8 +18,8 @@ package dev.seedlog.env;
  * @param network the shard's connections
  * @param disk the node's files
  * @param shards the other shards
- * @param faults rare paths that the simulator forces
- * @param probes rare paths that the simulator counts
+ * @param faults lets the simulator trigger rare code paths
+ * @param probes lets the simulator count rare code paths
  */
 public record ShardEnv(Clock clock, Timers timers, RandomSource random, Network network, Disk disk, Shards shards,
         Faults faults, Probes probes) {

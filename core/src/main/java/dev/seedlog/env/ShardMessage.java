@@ -1,5 +1,5 @@
 package dev.seedlog.env;
 
-/** A message from one shard to another of the same node. It is immutable, or the receiver takes ownership. */
+/** A message between two shards of the same node. Either the message is immutable or the receiver takes ownership. */
 public interface ShardMessage {
 }

@@ -3,11 +3,12 @@ package dev.seedlog.env;
 import dev.seedlog.metric.MetricReport;
 
 /**
- * The program of a shard. A real or simulated event loop calls it in turns, always on the same thread.
+ * The code that runs on a shard. A real or simulated event loop drives it, always from the same thread.
  *
- * <p>A turn is: network input, disk completions, messages, timers, {@link #endTurn()}, then the sends. Network and
- * shard messages are only sent after the writes of the turn have returned, and nothing is flushed inside a turn. So a
- * killed process leaves a prefix of its disk operations, and has sent nothing from the interrupted turn.
+ * <p>One event loop iteration is called a <i>turn</i>. A turn processes network input, disk completions, messages from
+ * other shards and timers, then calls {@link #endTurn()}, and finally sends the queued output. Network and shard
+ * messages are sent only after the turn's disk writes have returned, and no flush runs inside a turn. A killed process
+ * therefore leaves behind a prefix of its disk operations, and has sent nothing from the interrupted turn.
  */
 public interface ShardProgram {
 

@@ -3,8 +3,9 @@ package dev.seedlog.env;
 import dev.seedlog.base.HeapShare;
 
 /**
- * The shards of this node and their mailboxes. A mailbox is bounded, and FIFO for each pair of shards. Messages leave
- * at the end of the turn and arrive in a later turn of the receiver.
+ * Message passing between the shards (event loop threads) of this node. Mailboxes are bounded, and are FIFO for each
+ * pair of shards. Messages are sent at the end of the sender's event loop iteration and delivered in a later iteration
+ * of the receiver.
  */
 public interface Shards {
 
@@ -21,12 +22,12 @@ public interface Shards {
         return DEFAULT_MEMORY_BYTES;
     }
 
-    /** This shard's equal part of a share of the memory, in bytes. */
+    /** This shard's portion of a memory budget that is divided equally among the shards, in bytes. */
     default long partOf(HeapShare share) {
         return share.of(memoryBytes()) / count();
     }
 
-    /** Adds to a total atomically and without waiting, and returns its new value. Other shards see it at once. */
+    /** Atomically adds to a counter without blocking and returns the new value, which other shards see immediately. */
     long addTo(NodeTotal total, long bytes);
 
     /**
@@ -40,7 +41,7 @@ public interface Shards {
     /** The limit for outstanding requests to one shard. */
     int capacity();
 
-    /** Replies to the oldest outstanding request. The reserved slot always has room. */
+    /** Replies to the oldest outstanding request. The reply always fits, because the request reserved a slot. */
     default void reply(int shard, ShardMessage reply) {
         reply(shard, 1, reply);
     }

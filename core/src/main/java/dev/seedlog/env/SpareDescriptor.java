@@ -1,7 +1,10 @@
 package dev.seedlog.env;
 
-/** A file descriptor without a use, which no other code can take. It ends with the node at the latest. */
+/**
+ * A file descriptor that is held in reserve so that no other code can use it up. It is released, at the latest, when
+ * the node stops.
+ */
 public interface SpareDescriptor {
-    /** Frees the descriptor at once. */
+    /** Frees the descriptor immediately. */
     void release();
 }

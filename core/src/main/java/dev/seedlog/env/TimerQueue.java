@@ -32,8 +32,8 @@ public final class TimerQueue implements Timers {
     }
 
     /**
-     * Runs the expired timers. A timer that is started with no delay during this call waits for the next turn, so that
-     * it cannot block the event loop.
+     * Runs the expired timers. A timer that is started with no delay during this call waits for the next iteration, so
+     * that it cannot block the event loop.
      *
      * @return the number of timers that ran
      */

@@ -1,8 +1,8 @@
 package dev.seedlog.env;
 
 /**
- * Creates the timers of a shard. Timers that expire in one turn run in the order of their deadlines, then of their
- * starts.
+ * Creates a shard's timers. Timers that expire in the same event loop iteration run in deadline order; timers with
+ * equal deadlines run in the order in which they were started.
  */
 public interface Timers {
 
@@ -10,7 +10,7 @@ public interface Timers {
      * Creates a stopped timer.
      *
      * @param name the name in traces
-     * @param onExpiry called in the timer phase of a turn when the timer expires
+     * @param onExpiry called in the timer phase of the event loop when the timer expires
      */
     Timer create(String name, Runnable onExpiry);
 }

@@ -1,6 +1,6 @@
 package dev.seedlog.env;
 
-/** Measures how long a shard works on a request, without the time that the request waits. */
+/** Measures how long a shard works on a request, excluding the time that the request spends waiting. */
 public final class WorkTime {
 
     private static final long UNKNOWN = -1;
@@ -15,7 +15,7 @@ public final class WorkTime {
         this.startNanos = clock.workNanos();
     }
 
-    /** The shard is done with the request, or has begun to wait. */
+    /** The shard is done with the request, or has started to wait. */
     public void stop() {
         totalNanos = clock.workNanos() - startNanos;
     }

@@ -1,9 +1,10 @@
 /**
- * The interfaces to the outside: time, randomness, network, disk, other shards. {@code net-real} implements them with
- * the operating system, {@code net-sim} with a simulation that depends on a seed. Both pass the same contract tests.
+ * The interfaces through which broker code accesses time, randomness, the network, the disk and other shards.
+ * {@code net-real} implements them on the operating system, and {@code net-sim} implements them as a deterministic
+ * simulation driven by a seed. Both implementations pass the same contract tests.
  *
- * <p>All objects belong to one shard and are only called on its thread. No call blocks, except that file operations may
- * wait for the disk.
+ * <p>Every object belongs to one shard (a single-threaded event loop) and is called only on that shard's thread. No
+ * call blocks, except that file operations may wait for the disk.
  */
 @NullMarked
 package dev.seedlog.env;

@@ -1,6 +1,6 @@
 package dev.seedlog.metric;
 
-/** The metrics that each budget of a node reports ({@code kafka.server:type=Budget}). */
+/** Reports the usage, limit and rejection count of a resource budget ({@code kafka.server:type=Budget}). */
 public final class BudgetMetrics {
     private BudgetMetrics() {
     }

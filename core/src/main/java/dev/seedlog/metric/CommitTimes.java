@@ -3,14 +3,14 @@ package dev.seedlog.metric;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
-/** Measures the time from the append of batches to their commit. */
+/** Measures commit latency: the time from when a batch is appended until it is committed. */
 public final class CommitTimes {
 
     private final LongSupplier nanoTime;
     private final Listener listener;
     private final ArrayDeque<Batch> uncommitted = new ArrayDeque<>();
 
-    /** Receives the times. */
+    /** Receives the latency of each committed batch. */
     @FunctionalInterface
     public interface Listener {
 

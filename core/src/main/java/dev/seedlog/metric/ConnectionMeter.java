@@ -2,7 +2,7 @@ package dev.seedlog.metric;
 
 import java.util.function.LongSupplier;
 
-/** Counts the connections of a listener, or those to other nodes, and their traffic. */
+/** Tracks connection counts and traffic, either for one listener or for outgoing connections to other nodes. */
 public final class ConnectionMeter {
 
     private final Meter created;

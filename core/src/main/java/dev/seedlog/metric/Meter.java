@@ -3,8 +3,8 @@ package dev.seedlog.metric;
 import java.util.function.LongSupplier;
 
 /**
- * Counts events, and their rate over the last 1, 5 and 15 minutes. As in Kafka, the rates are exponentially weighted
- * averages, which change every 5 seconds.
+ * Counts events and tracks their rate over the last 1, 5 and 15 minutes. As in Kafka, the rates are exponentially
+ * weighted moving averages that are updated every 5 seconds.
  */
 public final class Meter {
 

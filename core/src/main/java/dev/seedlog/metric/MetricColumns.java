@@ -3,12 +3,12 @@ package dev.seedlog.metric;
 import java.util.List;
 
 /**
- * Gauges that many objects have, such as partitions.
+ * The schema of a {@code MetricTable}: a set of gauges that is reported for each of many objects, such as partitions.
  *
- * @param domain the domain of the names
- * @param type the type in the names
- * @param names the gauges
- * @param tags the keys that identify an object
+ * @param domain the JMX domain of the metrics
+ * @param type the JMX type of the metrics
+ * @param names the gauge names
+ * @param tags the tag keys that identify an object
  */
 public record MetricColumns(String domain, String type, List<String> names, List<String> tags) {
 

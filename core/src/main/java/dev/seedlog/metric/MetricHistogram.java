@@ -6,8 +6,8 @@ import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts values, and knows their percentiles over the last one to two minutes, with an error below 1 %. Kafka's
- * percentiles are of recent values, too.
+ * A histogram that reports percentiles over the last one to two minutes, with an error below 1%. Kafka's percentiles
+ * likewise reflect only recent values.
  */
 public final class MetricHistogram {
 

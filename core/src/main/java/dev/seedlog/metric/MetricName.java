@@ -8,13 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The name of a metric, as Kafka's JMX beans have it.
+ * A metric name in the form that Kafka uses for its JMX beans.
  *
  * @param domain such as {@code kafka.server}
  * @param type the kind of component, such as {@code ReplicaManager}
  * @param name the name of the bean, or of the attribute if the bean has several metrics
  * @param isAttribute whether the bean has several metrics, so that its object name has no {@code name}
- * @param tags further keys and values of the object name, in turn
+ * @param tags additional properties of the object name, as alternating keys and values
  */
 public record MetricName(String domain, String type, String name, boolean isAttribute, List<String> tags)
         implements Comparable<MetricName> {

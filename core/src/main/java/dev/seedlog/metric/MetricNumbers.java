@@ -3,7 +3,7 @@ package dev.seedlog.metric;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Flattens a report to numbers by name. */
+/** Flattens a metric report into a map from metric name to numeric value. */
 public final class MetricNumbers {
 
     private MetricNumbers() {

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The metrics of a shard, or of a node, at a moment. A shard writes it, and then hands it over to the thread of a
- * monitoring system.
+ * A point-in-time snapshot of the metrics of a shard or a node. A shard fills in the report and then hands it over to
+ * the thread that serves the monitoring system.
  */
 public final class MetricReport {
 
@@ -16,7 +16,7 @@ public final class MetricReport {
     private final Map<MetricColumns, MetricTable> tables = new LinkedHashMap<>();
     private final Map<Uuid, Push> pushed = new LinkedHashMap<>();
 
-    /** The metrics that a client has pushed at a time. */
+    /** The metrics from one client telemetry push, with the time of the push. */
     private record Push(long atNanos, Collection<PushedMetric> metrics) {
         private Push newer(Push other) {
             return other.atNanos - atNanos > 0 ? other : this;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The gauges of many objects. A row costs a shard two small objects, so that thousands of partitions can be reported
- * between two turns.
+ * Holds the gauges of many objects, such as partitions, with one row per object. A row needs only a few small
+ * allocations, so a shard can report thousands of partitions between two event loop iterations.
  */
 public final class MetricTable {
 
@@ -17,7 +17,7 @@ public final class MetricTable {
     }
 
     /**
-     * An object.
+     * The gauge values of one object, such as a partition.
      *
      * @param tags the values of the tags
      * @param values the gauges

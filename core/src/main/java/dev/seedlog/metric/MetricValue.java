@@ -2,13 +2,13 @@ package dev.seedlog.metric;
 
 import org.HdrHistogram.Histogram;
 
-/** The value of a metric in a report. It can be added to that of another shard. */
+/** The value of a metric in a report. Values from different shards can be merged into a node-wide value. */
 public sealed interface MetricValue {
 
     /** The value of a node whose shards have this one and {@code other}. */
     MetricValue plus(MetricValue other);
 
-    /** How the gauges of several shards become one. */
+    /** How the gauge values of several shards are merged. */
     enum Merge {
         /** They are added. */
         SUM,
@@ -49,7 +49,7 @@ public sealed interface MetricValue {
         }
     }
 
-    /** A text, which is the same on all shards. */
+    /** A string value, which is the same on all shards. */
     record Text(String value) implements MetricValue {
         @Override
         public MetricValue plus(MetricValue other) {
@@ -85,12 +85,12 @@ public sealed interface MetricValue {
     /**
      * A distribution of values.
      *
-     * @param unit a recorded 1 in the unit of the results
+     * @param unit the factor that converts recorded values to the reported unit
      * @param count the number of all values
      * @param sum the sum of all recorded values
      * @param sumOfSquares the sum of their squares
-     * @param smallest the smallest of all
-     * @param largest the largest of all
+     * @param smallest the smallest recorded value
+     * @param largest the largest recorded value
      * @param recent the values of the last one to two minutes
      */
     record Distribution(double unit, long count, double sum, double sumOfSquares, long smallest, long largest,

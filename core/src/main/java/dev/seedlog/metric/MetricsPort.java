@@ -1,9 +1,12 @@
 package dev.seedlog.metric;
 
-/** The limits of {@code seedlog.metrics.port}, which its server and the node's budget of descriptors both know. */
+/**
+ * Limits for the metrics endpoint ({@code seedlog.metrics.port}). Both the metrics server and the node's file
+ * descriptor budget depend on these limits.
+ */
 public final class MetricsPort {
 
-    /** The number of connections that are open at once. */
+    /** The maximum number of concurrent connections. */
     public static final int MAX_CONNECTIONS = 32;
 
     private MetricsPort() {

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Writes a report in Prometheus' text format. The names are those that Prometheus' JMX exporter gives to Kafka's beans
- * with its example configuration for KRaft, so that dashboards made for it work. Metrics of clients keep their own
- * names.
+ * Writes a metric report in the Prometheus text format. The metric names match what the Prometheus JMX exporter
+ * produces for Kafka with its example KRaft configuration, so existing dashboards work. Metrics pushed by clients keep
+ * their own names.
  */
 public final class PrometheusText {
 
@@ -149,8 +149,8 @@ public final class PrometheusText {
     }
 
     /**
-     * Writes the metrics of clients, each by itself, because all together can be large. A client cannot use names that
-     * begin as those of the node, such as {@code kafka_}.
+     * Writes the client metrics one at a time, because the combined output can be large. A client cannot use the
+     * prefixes of the node's own metrics, such as {@code kafka_}.
      */
     private void writePushed(Collection<Collection<PushedMetric>> clients, OutputStream out) throws IOException {
         Set<String> reserved = new TreeSet<>();
@@ -219,7 +219,7 @@ public final class PrometheusText {
         return text.append('}').toString();
     }
 
-    /** The largest size that labels can have in the text. They are keys and values in turn. */
+    /** An upper bound on the encoded size of labels, which are given as alternating keys and values. */
     public static int maxBytes(List<String> labels) {
         int sizeBytes = 0;
         for (String text : labels) {

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A metric that a client has pushed to this node (KIP-714).
  *
- * @param name the name, in Prometheus' alphabet
- * @param labels keys and values in turn; the keys are in Prometheus' alphabet, and none is twice there
+ * @param name the name, using only characters that Prometheus allows
+ * @param labels alternating keys and values; the keys are unique and valid in Prometheus
  * @param isCounter whether the value only grows
  * @param value the value
  */

@@ -1,8 +1,8 @@
 package dev.seedlog.metric;
 
 /**
- * The rate of an amount over the last one to two windows. As in Kafka, a rate that has just begun counts as if it had
- * been zero for a whole window before.
+ * Tracks a per-second rate over the last one to two time windows. As in Kafka, a newly created rate is computed as if
+ * it had been zero for one full window beforehand.
  */
 public final class RecentRate {
 

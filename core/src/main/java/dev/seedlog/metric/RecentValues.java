@@ -2,7 +2,7 @@ package dev.seedlog.metric;
 
 import java.util.function.LongSupplier;
 
-/** The average and the maximum of values over the last 30 to 60 seconds, the time that Kafka's sensors cover. */
+/** Tracks the average and maximum over the last 30 to 60 seconds, the same period that Kafka's sensors cover. */
 public final class RecentValues {
 
     private static final long WINDOW_NANOS = 30_000_000_000L;
@@ -61,7 +61,7 @@ public final class RecentValues {
         report.average(name, current.total + previous.total, current.count + previous.count);
     }
 
-    /** The values of 30 seconds. */
+    /** The statistics of one 30-second window. */
     private static final class Window {
         private long count;
         private double total;

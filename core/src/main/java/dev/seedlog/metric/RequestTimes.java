@@ -1,7 +1,8 @@
 package dev.seedlog.metric;
 
 /**
- * The moments of a request's life on the shard of its client.
+ * Records when a request reached each processing stage on the shard that serves its connection. The request latency
+ * metrics are derived from these timestamps.
  */
 public final class RequestTimes {
 
@@ -15,10 +16,10 @@ public final class RequestTimes {
     private boolean ofFollower;
 
     /**
-     * The handling of a request begins.
+     * Records that the shard has started to handle a request.
      *
      * @param sizeBytes the size of its frame
-     * @param turnNanos the begin of the turn in which it was received
+     * @param turnNanos the start of the event loop iteration in which the request was received
      */
     public RequestTimes(int sizeBytes, long turnNanos, long startNanos) {
         this.sizeBytes = sizeBytes;
@@ -59,7 +60,7 @@ public final class RequestTimes {
         return sizeBytes;
     }
 
-    /** The time that the request waited for others of its turn. */
+    /** The time that the request waited behind other requests in the same event loop iteration. */
     public long queueNanos() {
         return startNanos - turnNanos;
     }

@@ -3,8 +3,9 @@ package dev.seedlog.metric;
 import java.util.function.LongSupplier;
 
 /**
- * Counts the messages and bytes of connections under the names of Kafka's selectors. These call each sent message a
- * request and each received one a response, also on a listener, where it is the other way round.
+ * Counts the messages and bytes on a set of connections, using the metric names of Kafka's {@code Selector}. Those
+ * names call every sent message a request and every received message a response, even on a listener, where the opposite
+ * is true.
  */
 public final class TrafficMeter {
 

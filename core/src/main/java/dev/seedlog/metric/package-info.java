@@ -1,9 +1,9 @@
 /**
- * The metrics of a shard: {@link dev.seedlog.metric.Meter} and {@link dev.seedlog.metric.MetricHistogram}, under the
- * names of Kafka's metrics ({@link dev.seedlog.metric.MetricName}).
+ * Per-shard metrics, such as {@link dev.seedlog.metric.Meter} and {@link dev.seedlog.metric.MetricHistogram}, which are
+ * reported under Kafka's metric names ({@link dev.seedlog.metric.MetricName}).
  *
- * <p>Only the shard reads its counters, so it counts without locks. On request it writes a {@link
- * dev.seedlog.metric.MetricReport}; another thread adds up the reports of all shards.
+ * <p>Each shard (an event loop thread) is the only reader of its counters, so the counters need no locks. When metrics
+ * are requested, each shard writes a {@link dev.seedlog.metric.MetricReport}, and another thread merges the reports.
  */
 @NullMarked
 package dev.seedlog.metric;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The keys that name a class with rules of the operator: for security, for topics and configurations, or for quotas. No
- * class is ever loaded. So a key may only name those classes of Kafka whose behavior is built in.
+ * Validates settings that name a plugin class for security, topic and configuration policies, or quotas. Seedlog never
+ * loads plugins, so these settings may only name the Kafka classes whose behavior is built in.
  */
 final class BuiltInClasses {
 

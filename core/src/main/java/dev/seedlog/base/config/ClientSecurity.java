@@ -5,14 +5,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS configuration and the login of a client, from the properties of Kafka's Java client.
+ * A client's TLS settings and SASL credentials, read from properties in the format of Kafka's Java client.
  *
  * @param tls null without TLS
  * @param login null without SASL
  */
 public record ClientSecurity(@Nullable TlsConfig tls, @Nullable NodeLogin login) {
 
-    /** Neither TLS nor a login. */
+    /** Neither TLS nor SASL. */
     public static final ClientSecurity NONE = new ClientSecurity(null, null);
 
     private static final String PROTOCOL = "security.protocol";
@@ -20,7 +20,7 @@ public record ClientSecurity(@Nullable TlsConfig tls, @Nullable NodeLogin login)
     private static final String MECHANISMS = "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512";
 
     /**
-     * Reads {@code security.protocol} and the keys that begin with {@code ssl.} and {@code sasl.}.
+     * Reads {@code security.protocol} and the keys that start with {@code ssl.} and {@code sasl.}.
      *
      * @param entries the client's properties by name
      * @throws ConfigException if the client could not connect with them

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All configuration keys of a scope: those of Kafka 4.4.0 and Seedlog's own. The resource {@code keys.tsv} has a line
- * for each.
+ * Defines all configuration keys of one scope, such as broker or topic: the Kafka 4.4.0 keys and Seedlog's own keys.
+ * The definitions are loaded from the resource {@code keys.tsv}, which has one line per key.
  */
 public final class ConfigDefinition {
 

@@ -1,7 +1,7 @@
 package dev.seedlog.base.config;
 
 /**
- * A name and its value from one source.
+ * A configuration name and its unparsed value, together with the place where it was set.
  *
  * @param name the name, perhaps of an unknown key
  * @param value the value as text

@@ -92,7 +92,7 @@ public final class ConfigKey {
         return updateMode;
     }
 
-    /** Whether the key configures logins with SASL. */
+    /** Whether the key configures SASL authentication. */
     public boolean isOfLogins() {
         return name.startsWith("sasl.") || name.equals("connections.max.reauth.ms");
     }

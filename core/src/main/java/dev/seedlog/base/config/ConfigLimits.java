@@ -3,7 +3,10 @@ package dev.seedlog.base.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Limits that contradict each other. Those that stop the start of Kafka are rejected; others give a warning. */
+/**
+ * Checks for configured limits that contradict each other. A combination that would prevent Kafka from starting is
+ * rejected; other contradictions produce a warning.
+ */
 public final class ConfigLimits {
 
     private static final ConfigKey GROUP_PROTOCOLS = BrokerConfigKeys.GROUP_COORDINATOR_REBALANCE_PROTOCOLS;

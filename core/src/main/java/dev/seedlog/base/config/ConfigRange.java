@@ -4,9 +4,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The accepted values of a key. The text form in {@code keys.tsv} is {@code 1..}, {@code ..9}, {@code 1..9},
- * {@code -1 or 1..9}, {@code one|another} (with {@code ~} before it, ignoring case), {@code +} for a value that must
- * not be empty, the name of a {@link Form}, or nothing for any value.
+ * The values that a configuration key accepts. In {@code keys.tsv}, a range is written as one of:
+ *
+ * <ul>
+ *   <li>numeric intervals: {@code 1..}, {@code ..9}, {@code 1..9} or {@code -1 or 1..9};
+ *   <li>a list of choices, {@code one|another}, which a leading {@code ~} makes case-insensitive;
+ *   <li>{@code +} for any non-empty value;
+ *   <li>the name of a {@link Form};
+ *   <li>an empty column for any value.
+ * </ul>
  */
 public final class ConfigRange {
 
@@ -96,7 +102,7 @@ public final class ConfigRange {
         return type.description() + (mayBeEmpty ? "" : ", not empty");
     }
 
-    /** Formats of texts with their own parser. */
+    /** String formats that need a dedicated parser. */
     private enum Form {
         ANY("", ""),
         THROTTLED_REPLICAS("throttled replicas", "'*' or a list of PARTITION:BROKER"),

@@ -1,6 +1,6 @@
 package dev.seedlog.base.config;
 
-/** The resource types with configurations. */
+/** The types of resource that can be configured. */
 public enum ConfigScope {
     /** A broker or controller. */
     BROKER,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The types of configuration values. Texts are parsed as in Kafka: trimmed, and lists separated by commas. */
+/** The types of configuration values. As in Kafka, values are trimmed and lists are comma-separated. */
 public enum ConfigType {
     /** The type is unknown. */
     UNKNOWN(0, "anything"),

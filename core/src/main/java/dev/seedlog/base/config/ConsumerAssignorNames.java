@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Reads {@code group.consumer.assignors}. It can name a built-in assignor by Kafka's class; no class is loaded. */
+/**
+ * Parses {@code group.consumer.assignors}. The setting may refer to a built-in assignor by its Kafka class name, but no
+ * class is ever loaded.
+ */
 public final class ConsumerAssignorNames {
 
     private static final List<String> BUILT_IN = List.of("uniform", "range");

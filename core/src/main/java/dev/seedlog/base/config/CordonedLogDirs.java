@@ -7,8 +7,8 @@ import java.util.function.UnaryOperator;
 /**
  * Reads {@code cordoned.log.dirs}: the log directories that get no new replicas (KIP-1066).
  *
- * <p>DescribeLogDirs reports absolute paths, while {@code log.dirs} may have relative ones. An operator may write
- * either, so the check and the effect both compare resolved paths (KAFKA-20901).
+ * <p>DescribeLogDirs reports absolute paths, while {@code log.dirs} may contain relative paths. An operator may use
+ * either form, so both validating and applying the setting compare resolved paths (KAFKA-20901).
  */
 public final class CordonedLogDirs {
 
@@ -39,7 +39,7 @@ public final class CordonedLogDirs {
         }
     }
 
-    /** Whether a value has a path that the current one lacks. Only the broker itself can check such a path. */
+    /** Whether a new value adds a path to the current value. Only the broker itself can validate such a path. */
     public static boolean addsPath(String current, String value) {
         List<String> known = items(current);
         return items(value).stream().anyMatch(path -> !path.equals(ALL) && !known.contains(path));

@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a document of an identity provider.
+ * The URL and connection settings for fetching a token or public keys from an OAuth identity provider.
  *
  * @param url an address with the scheme file, http or https
- * @param tls the trusted certificates, and the own one, for https; null for those of the JDK
+ * @param tls the trust store and key store for https; null for the JDK's defaults
  * @param connectTimeoutMs {@code sasl.login.connect.timeout.ms}; 0 for none
  * @param readTimeoutMs {@code sasl.login.read.timeout.ms}; 0 for none
  */

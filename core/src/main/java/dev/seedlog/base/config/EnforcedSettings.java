@@ -5,12 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Settings that restrict clients. Ignoring one would allow what it forbids, so each that has no effect is rejected.
- * Other settings without an effect only give a warning, because Kafka starts with them.
+ * Rejects settings that are meant to restrict clients but would have no effect, because ignoring such a setting would
+ * allow what the operator meant to forbid. Other ineffective settings only produce a warning, because Kafka starts with
+ * them.
  */
 public final class EnforcedSettings {
 
-    /** The beginnings of the keys with which a listener can be stricter than the node. */
+    /** The prefixes of the keys that can make a listener stricter than the node-wide configuration. */
     private static final List<String> RESTRICTIONS = List.of("connections.max.reauth.ms", "max.connection",
             "sasl.enabled.mechanisms", "sasl.oauthbearer.expected.", "ssl.cipher.suites", "ssl.client.auth",
             "ssl.enabled.protocols", "ssl.truststore.certificates", "ssl.truststore.location");

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * service named kafka. So variables without a matching key are ignored with a warning.
  *
  * @param entries the entries by key name; {@code KAFKA_CFG_} has precedence over {@code KAFKA_}
- * @param ignored the names of ignored variables, sorted, without those of start scripts
+ * @param ignored the names of ignored variables, sorted, excluding the variables that start scripts read
  */
 public record EnvironmentEntries(List<ConfigEntry> entries, List<String> ignored) {
 

@@ -3,9 +3,9 @@ package dev.seedlog.base.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting that a group can set for itself.
+ * A setting that can be overridden per group, with the broker keys that define its default and its bounds.
  *
- * @param ofBroker the default
+ * @param ofBroker the broker key that provides the default
  * @param min the broker's lower limit, if it has one
  * @param max the broker's upper limit, if it has one
  */

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login module of {@code sasl.jaas.config} or a {@link JaasFile}: {@code MODULE required NAME="VALUE" ...;}. The
- * module is only a name; no class is loaded.
+ * One login module entry in {@code sasl.jaas.config} or a {@link JaasFile}: {@code MODULE required NAME="VALUE" ...;}.
+ * The module's class name serves only as an identifier; the class is never loaded.
  *
  * @param module the class name of the login module
  * @param options the options in order, which contain passwords

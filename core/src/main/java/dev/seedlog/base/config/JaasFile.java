@@ -2,7 +2,7 @@ package dev.seedlog.base.config;
 
 import java.util.List;
 
-/** The file of login modules that the system property {@code java.security.auth.login.config} names. */
+/** The JAAS configuration file named by the system property {@code java.security.auth.login.config}. */
 @FunctionalInterface
 public interface JaasFile {
 

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name in upper case
  * @param bind the address to bind; an empty host means all interfaces, port 0 any free port
- * @param advertised the address for clients; null if the listener is not advertised. An empty host stands for the
- *     machine's name, port 0 for the bound port
+ * @param advertised the address for clients; null if the listener is not advertised. An empty host stands for the local
+ *     host name, port 0 for the bound port
  * @param protocol the security protocol
  * @param controller whether it is a controller listener
  */

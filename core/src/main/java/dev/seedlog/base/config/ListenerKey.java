@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record ListenerKey(String listener, @Nullable String mechanism, ConfigKey key) {
 
-    /** The beginning of these names. */
+    /** The prefix of all listener overrides. */
     public static final String PREFIX = "listener.name.";
 
-    /** The keys that a listener can override, besides those that begin with "ssl." or "sasl.". */
+    /** The keys that a listener can override, besides the keys that start with "ssl." or "sasl.". */
     private static final List<String> OF_LISTENERS = List.of("connections.max.reauth.ms", "max.connections",
             "max.connection.creation.rate");
 
-    /** The beginnings of the keys that a SASL mechanism of a listener can override. */
+    /** The prefixes of the keys that a SASL mechanism of a listener can override. */
     private static final List<String> OF_MECHANISMS = List.of("connections.max.reauth.ms", "sasl.client.callback.",
             "sasl.jaas.config", "sasl.kerberos.", "sasl.login.", "sasl.oauthbearer.", "sasl.server.callback.");
 

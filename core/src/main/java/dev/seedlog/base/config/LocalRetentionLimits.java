@@ -1,6 +1,9 @@
 package dev.seedlog.base.config;
 
-/** The limits of a tiered topic's local log. Each lies within a total limit, and bounds a copy lag (KIP-405). */
+/**
+ * The local retention limits of a tiered topic, by time and by size (KIP-405). A local limit must not exceed the
+ * topic's total retention limit, and the remote copy lag must not exceed the local limit.
+ */
 public enum LocalRetentionLimits {
     /** {@code local.retention.ms}. */
     TIME(TopicConfigKeys.LOCAL_RETENTION_MS, TopicConfigKeys.RETENTION_MS, TopicConfigKeys.REMOTE_COPY_LAG_MS),

@@ -26,7 +26,7 @@ record LoginModules(String source, List<JaasEntry> entries) {
     /** This module has no effect without GSSAPI, which no listener can enable. */
     private static final String KERBEROS_MODULE = "com.sun.security.auth.module.Krb5LoginModule";
 
-    /** Rejects plugins, because they may decide who can log in. */
+    /** Rejects custom login modules, because they may be meant to restrict who can authenticate. */
     LoginModules {
         for (JaasEntry entry : entries) {
             if (!entry.module().equals(KERBEROS_MODULE) && Arrays.stream(SaslMechanism.values())
@@ -84,7 +84,10 @@ record LoginModules(String source, List<JaasEntry> entries) {
         return new JaasEntry(mechanism.loginModule(), options);
     }
 
-    /** The module with this node's own name and password. As in Kafka, it is the first one, for any mechanism. */
+    /**
+     * The module with this node's own user name and password. As in Kafka, the first such module of any mechanism is
+     * used.
+     */
     Optional<JaasEntry> ownLogin() {
         return entries.stream().filter(entry -> entry.username() != null && entry.password() != null).findFirst();
     }

@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a node, with the derived values of several keys. {@link #config()} has the value of each key.
+ * A node's validated configuration, with accessors for values that are derived from several keys, such as the
+ * listeners. Use {@link #config()} to read an individual key.
  */
 public final class NodeConfig {
 
@@ -97,7 +98,7 @@ public final class NodeConfig {
     /**
      * This configuration with the login modules of a JAAS file.
      *
-     * @throws ConfigException if clients or this node could not log in
+     * @throws ConfigException if clients or this node could not authenticate
      */
     public NodeConfig withLogins(JaasFile file) {
         NodeConfig node = new NodeConfig(config, file);
@@ -175,7 +176,7 @@ public final class NodeConfig {
     /**
      * The SASL configuration with dynamic changes.
      *
-     * @throws ConfigException if clients or this node could not log in
+     * @throws ConfigException if clients or this node could not authenticate
      */
     public NodeSaslConfig sasl(Config current) {
         return new NodeSaslConfig(this, current, jaasFile);

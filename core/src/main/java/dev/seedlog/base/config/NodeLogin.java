@@ -3,8 +3,8 @@ package dev.seedlog.base.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name and password with which a node logs in to other nodes, from its {@link LoginModules}, or the source of its
- * token.
+ * The credentials that a node uses to authenticate to other nodes: a user name and password from its
+ * {@link LoginModules}, or an OAUTHBEARER token endpoint.
  *
  * @param mechanism the mechanism
  * @param username the name; null for OAUTHBEARER
@@ -15,10 +15,10 @@ public record NodeLogin(SaslMechanism mechanism, @Nullable String username, @Nul
         @Nullable TokenEndpoint tokens) {
 
     /**
-     * Reads the login for a listener of other nodes.
+     * Reads the credentials for connecting to a listener on other nodes.
      *
      * @param mechanismKey the key with the name of the mechanism
-     * @throws ConfigException if this node could not log in
+     * @throws ConfigException if this node could not authenticate
      */
     static NodeLogin of(Config config, JaasFile file, String listener, ConfigKey mechanismKey) {
         Config own = config.forListener(listener);

@@ -7,8 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a node does with SASL: the logins of clients at its listeners, and its own logins at other nodes. Controller
- * listeners and the login at them always have the static configuration, because the dynamic one is read through them.
+ * A node's complete SASL configuration: how clients authenticate on its listeners, and how the node authenticates to
+ * other nodes. Controller listeners and connections to controllers always use the static configuration, because the
+ * dynamic configuration is itself fetched over those connections.
  */
 public final class NodeSaslConfig {
 
@@ -22,7 +23,7 @@ public final class NodeSaslConfig {
      * Reads the configuration.
      *
      * @param current the node's configuration, perhaps with dynamic changes
-     * @throws ConfigException if clients or this node could not log in
+     * @throws ConfigException if clients or this node could not authenticate
      */
     NodeSaslConfig(NodeConfig node, Config current, JaasFile file) {
         for (ListenerConfig listener : node.listeners()) {
@@ -47,7 +48,7 @@ public final class NodeSaslConfig {
         }
     }
 
-    /** Several controllers cannot log in to each other with SCRAM, in Kafka as well (KAFKA-15513). */
+    /** As in Kafka, controllers cannot authenticate to each other with SCRAM (KAFKA-15513). */
     private static NodeLogin loginAtControllers(NodeConfig node, JaasFile file) {
         String listener = node.controllerListenerNames().get(0);
         ConfigKey key = BrokerConfigKeys.SASL_MECHANISM_CONTROLLER_PROTOCOL;
@@ -61,22 +62,22 @@ public final class NodeSaslConfig {
         return login;
     }
 
-    /** The configuration of a listener; null if its clients do not log in. */
+    /** The SASL configuration of a listener; null if the listener does not use SASL. */
     public @Nullable SaslConfig listener(String name) {
         return listeners.get(name);
     }
 
-    /** The login of this node at other brokers; null without SASL. */
+    /** This node's credentials for connections to other brokers; null without SASL. */
     public @Nullable NodeLogin brokerLogin() {
         return brokerLogin;
     }
 
-    /** The login of this node at controllers; null without SASL. */
+    /** This node's credentials for connections to controllers; null without SASL. */
     public @Nullable NodeLogin controllerLogin() {
         return controllerLogin;
     }
 
-    /** Whether this broker logs in to others with PLAIN as a user that its own listener would reject. */
+    /** Whether this broker authenticates to other brokers with PLAIN credentials that its own listener would reject. */
     public boolean rejectsOwnLogin() {
         return brokerLogin != null && brokerLogin.mechanism() == SaslMechanism.PLAIN
                 && !requireNonNull(brokerLogin.password())

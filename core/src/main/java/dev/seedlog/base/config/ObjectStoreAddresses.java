@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the addresses of an object store. None may have a user or a query, so a valid one contains no secret. */
+/**
+ * Parses object store URLs and endpoints. User information and query strings are rejected, so a valid address never
+ * contains a secret.
+ */
 final class ObjectStoreAddresses {
 
     private static final Pattern S3 = Pattern.compile("(?i)s3://([a-z0-9][\\w.-]*)(/[\\w.=+/-]*)?");

@@ -5,7 +5,7 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of {@code share.auto.offset.reset}: where a share group begins in a partition that it has never read.
+ * A value of {@code share.auto.offset.reset}: where a share group starts in a partition that it has never read.
  *
  * @param durationMs the age of the first record, for BY_DURATION
  */
@@ -13,7 +13,7 @@ public record OffsetReset(Strategy strategy, long durationMs) {
 
     private static final String BY_DURATION = "by_duration:";
 
-    /** The kinds of values. */
+    /** How the start offset is chosen. */
     public enum Strategy {
         LATEST, EARLIEST, BY_DURATION
     }

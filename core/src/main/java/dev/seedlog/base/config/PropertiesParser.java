@@ -3,7 +3,7 @@ package dev.seedlog.base.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses properties files like {@code java.util.Properties}, and keeps the line of each entry for error messages. */
+/** Parses properties files like {@code java.util.Properties}, but records each entry's line number for errors. */
 public final class PropertiesParser {
 
     private static final int HEX_DIGITS = 4;

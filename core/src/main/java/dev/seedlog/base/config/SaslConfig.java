@@ -31,7 +31,7 @@ public final class SaslConfig {
     /**
      * Reads the configuration of a listener.
      *
-     * @throws ConfigException if clients could not log in
+     * @throws ConfigException if clients could not authenticate
      */
     static SaslConfig of(Config config, JaasFile file, String listener) {
         Config own = config.forListener(listener);
@@ -81,17 +81,17 @@ public final class SaslConfig {
         return tokens;
     }
 
-    /** {@code connections.max.reauth.ms}: the time after which clients must log in again; 0 for never. */
+    /** {@code connections.max.reauth.ms}: the time after which clients must re-authenticate; 0 for never. */
     public long reauthenticationMs(SaslMechanism mechanism) {
         return Math.max(0, requireNonNull(reauthenticationMs.get(mechanism)));
     }
 
-    /** {@code sasl.server.max.receive.size}: the size limit of requests before the login. */
+    /** {@code sasl.server.max.receive.size}: the size limit of requests before authentication. */
     public int largestMessageBytes() {
         return largestMessageBytes;
     }
 
-    /** {@code connection.failed.authentication.delay.ms}: the delay before the response to a failed login. */
+    /** {@code connection.failed.authentication.delay.ms}: the delay before reporting an authentication failure. */
     public int failureDelayMs() {
         return failureDelayMs;
     }

@@ -1,6 +1,6 @@
 package dev.seedlog.base.config;
 
-/** The security protocols of listeners, with their numbers in metadata records. */
+/** The security protocols of listeners, with the ids that metadata records use for them. */
 public enum SecurityProtocol {
     /** No encryption and no authentication. */
     PLAINTEXT(0),
@@ -17,7 +17,7 @@ public enum SecurityProtocol {
         this.id = (short) id;
     }
 
-    /** Whether clients log in with SASL. */
+    /** Whether clients authenticate with SASL. */
     public boolean hasSasl() {
         return this == SASL_PLAINTEXT || this == SASL_SSL;
     }

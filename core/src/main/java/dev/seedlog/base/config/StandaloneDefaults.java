@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The configuration of a node without a configuration file: broker and controller in one, reachable from this machine
- * only, with one replica for internal topics.
+ * The defaults for a node that starts without a configuration file: a combined broker and controller that is reachable
+ * only from localhost, with a replication factor of 1 for internal topics.
  */
 public final class StandaloneDefaults {
 

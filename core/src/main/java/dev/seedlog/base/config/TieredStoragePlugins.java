@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Rejects Kafka's plugins for tiered storage, and translates the settings of Aiven's plugin for S3. */
+/**
+ * Rejects configurations that name a Kafka tiered storage plugin. For Aiven's S3 plugin, the error message lists the
+ * equivalent Seedlog settings.
+ */
 final class TieredStoragePlugins {
 
     /** The prefix of a plugin's own settings. Their values can be secrets. */

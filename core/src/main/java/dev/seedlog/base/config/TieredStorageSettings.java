@@ -3,7 +3,7 @@ package dev.seedlog.base.config;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and validates the settings of a node for tiered storage (KIP-405). */
+/** Reads and validates a node's tiered storage settings (KIP-405). */
 public final class TieredStorageSettings {
 
     private static final ConfigKey ENABLE = BrokerConfigKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE;

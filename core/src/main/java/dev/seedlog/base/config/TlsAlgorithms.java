@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol versions, ciphers and implementations that TLS may use. Names are those of the JDK.
+ * The protocol versions, ciphers and implementations that TLS may use. All values are standard JDK names.
  *
  * @param protocol {@code ssl.protocol}: the highest version
  * @param enabledProtocols {@code ssl.enabled.protocols}: the accepted versions

@@ -1,16 +1,18 @@
 package dev.seedlog.base.config;
 
 /**
- * The TLS configuration of a listener, and of this node's connections to such a listener of other nodes.
+ * The TLS configuration of a listener. It also applies to this node's outgoing connections to the listener of the same
+ * name on other nodes.
  *
- * @param keyStore the own key and certificates
- * @param trustStore the trusted certificates; those of the JDK if it is not present
+ * @param keyStore this node's key and certificates
+ * @param trustStore the trusted certificates; the JDK's default trust store is used if none is set
  * @param clientAuthentication whether clients need a certificate
  * @param algorithms protocol versions and ciphers
  * @param verifiesHosts whether the certificate of another node must name its host
  * @param mayChangeDn whether a new certificate may have another distinguished name while the node runs
- * @param mayChangeSans whether a new certificate may lack alternative names of the old one while the node runs
- * @param peers the nodes that connect to each other with it, and so must trust each other's certificates
+ * @param mayChangeSans whether a new certificate may drop subject alternative names of the old certificate while the
+ *     node runs
+ * @param peers the nodes that connect to each other over this listener, and so must trust each other's certificates
  */
 public record TlsConfig(TlsStore keyStore, TlsStore trustStore, ClientAuthentication clientAuthentication,
         TlsAlgorithms algorithms, boolean verifiesHosts, boolean mayChangeDn, boolean mayChangeSans,
@@ -18,7 +20,7 @@ public record TlsConfig(TlsStore keyStore, TlsStore trustStore, ClientAuthentica
 
     private static final String VERIFY_HOSTS = "https";
 
-    /** The nodes that use a listener. */
+    /** Which nodes, if any, use a listener to connect to each other. */
     public enum Peers {
         /** Only clients use it. */
         NONE,

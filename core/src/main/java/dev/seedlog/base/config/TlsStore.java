@@ -3,13 +3,12 @@ package dev.seedlog.base.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node's key and certificates, or the certificates that it trusts, come from: a file or the configuration
- * itself.
+ * A TLS key store or trust store, given either as a file or inline in the configuration.
  *
  * @param type the format: PEM, or a store type of the JDK such as PKCS12 or JKS
  * @param location the file; null without one
  * @param password the password of the file; null without one
- * @param keyPassword the password of the private key; null if it has none or that of the file
+ * @param keyPassword the password of the private key; null if the key has no password or uses the file's password
  * @param privateKey the private key in PEM; null if it is in a file
  * @param certificates the certificates in PEM; null if they are in a file
  */
@@ -19,7 +18,7 @@ public record TlsStore(String type, @Nullable String location, @Nullable String 
 
     private static final String PEM = "PEM";
 
-    /** The store with the node's own key ({@code ssl.keystore.*}). */
+    /** The key store with the node's own key ({@code ssl.keystore.*}). */
     static TlsStore ofKeys(Config config) {
         TlsStore store = new TlsStore(config.getRequiredString(SslConfigKeys.KEYSTORE_TYPE),
                 config.getString(SslConfigKeys.KEYSTORE_LOCATION), config.getString(SslConfigKeys.KEYSTORE_PASSWORD),
@@ -37,7 +36,7 @@ public record TlsStore(String type, @Nullable String location, @Nullable String 
         return store;
     }
 
-    /** The store with the trusted certificates ({@code ssl.truststore.*}). */
+    /** The trust store ({@code ssl.truststore.*}). */
     static TlsStore ofTrusted(Config config) {
         TlsStore store = new TlsStore(config.getRequiredString(SslConfigKeys.TRUSTSTORE_TYPE),
                 config.getString(SslConfigKeys.TRUSTSTORE_LOCATION),

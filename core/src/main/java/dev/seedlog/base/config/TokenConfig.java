@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that verify the tokens of OAUTHBEARER.
+ * The settings for validating OAUTHBEARER tokens.
  *
  * @param keys {@code sasl.oauthbearer.jwks.endpoint.url}: the address of the public keys
  * @param refreshMs {@code sasl.oauthbearer.jwks.endpoint.refresh.ms}
  * @param retryBackoffMs {@code sasl.oauthbearer.jwks.endpoint.retry.backoff.ms}
  * @param retryBackoffMaxMs {@code sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms}
  * @param issuer {@code sasl.oauthbearer.expected.issuer}; null for any
- * @param audience {@code sasl.oauthbearer.expected.audience}: one of these; if empty, tokens must have none;
- *     null for any, which needs {@code sasl.oauthbearer.allow.unverified.audience}
+ * @param audience {@code sasl.oauthbearer.expected.audience}: a token must name one of these audiences, or no audience
+ *     if the list is empty; null accepts any audience, which requires
+ *     {@code sasl.oauthbearer.allow.unverified.audience}
  * @param clockSkewSeconds {@code sasl.oauthbearer.clock.skew.seconds}
  * @param userClaim {@code sasl.oauthbearer.sub.claim.name}: the claim with the user's name
  */

@@ -3,8 +3,9 @@ package dev.seedlog.base.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source of the token with which this node logs in to others by OAUTHBEARER. As in Kafka, that is a file with the
- * token, or an identity provider that grants tokens for a client's id and secret (RFC 6749, section 4.4).
+ * Where this node obtains the OAUTHBEARER token that it uses to authenticate to other nodes. As in Kafka, the source is
+ * either a token file or an identity provider that issues tokens in exchange for a client id and secret (RFC 6749,
+ * section 4.4).
  *
  * @param address {@code sasl.oauthbearer.token.endpoint.url}
  * @param clientId {@code sasl.oauthbearer.client.credentials.client.id}; null for a file

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effective configuration of a topic: its own values, then the broker's values of the synonyms, then the defaults.
- * Immutable.
+ * The effective configuration of a topic. A topic-level override takes precedence over the broker's value for the
+ * equivalent key (the synonym), which takes precedence over the default. Immutable.
  */
 public final class TopicConfig {
 

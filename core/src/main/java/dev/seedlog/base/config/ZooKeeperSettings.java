@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Rejects the configuration of a broker that expects ZooKeeper. Without a quorum of its own, each broker of such a
- * cluster would found another cluster, and the records of clients would be divided between them.
+ * Rejects a broker configuration that was written for ZooKeeper mode. Such a configuration names no KRaft quorum, so
+ * each broker would bootstrap a separate cluster, and client records would be split across those clusters.
  */
 public final class ZooKeeperSettings {
 

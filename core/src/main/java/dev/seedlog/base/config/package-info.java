@@ -1,6 +1,6 @@
 /**
- * Configurations with Kafka's names, defaults and validation. This package reads no files and no environment; the
- * launcher passes their contents.
+ * Parses and validates configuration, using Kafka's key names, defaults and validation rules. This package does not
+ * read configuration files or environment variables itself; the launcher passes in their contents.
  */
 @NullMarked
 package dev.seedlog.base.config;

@@ -1,6 +1,6 @@
 package dev.seedlog.base.json;
 
-/** A text is not the expected JSON. The message contains the position and the reason. */
+/** Thrown when a string is not valid JSON or does not have the expected structure. The message gives the reason. */
 public final class JsonException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object with its members in the order of the text.
+ * A JSON object that preserves the order of its members.
  *
  * <p>A value is a {@link JsonObject}, a {@link List} of values, a {@link String}, a {@link Long}, a {@link Double}, a
  * {@link Boolean} or null.

@@ -1,9 +1,12 @@
 package dev.seedlog.env.event;
 
-/** A node has turned a client away. Clients can repeat that, so equal events are reported once a minute. */
+/**
+ * An authentication or authorization failure. Clients can trigger these failures repeatedly, so identical events are
+ * reported at most once a minute.
+ */
 public sealed interface AccessEvent extends Event {
 
-    /** The ACLs do not allow a request. */
+    /** The ACLs denied a request. */
     record Denied(Enum<?> api, Enum<?> operation, String resource, String user) implements AccessEvent {
         @Override
         public Subject subject() {
@@ -11,7 +14,7 @@ public sealed interface AccessEvent extends Event {
         }
     }
 
-    /** A client has not logged in. */
+    /** A client failed to authenticate. */
     record LoginFailed(String host, String listener, String reason) implements AccessEvent {
         @Override
         public Subject subject() {

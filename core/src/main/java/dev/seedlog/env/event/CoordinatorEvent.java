@@ -4,10 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** An event of a group or transaction coordinator that its records do not show. */
+/** A group or transaction coordinator event that cannot be inferred from the coordinator's log records. */
 public sealed interface CoordinatorEvent extends LoggedEvent {
 
-    /** A coordinator has read its partition. */
+    /** A coordinator finished loading its partition. */
     record CoordinatorLoaded(TopicPartition partition, long replayedToOffset, LogExtent log)
             implements CoordinatorEvent, PartitionEvent {
         @Override
@@ -17,7 +17,7 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
         }
     }
 
-    /** A coordinator cannot read its partition. */
+    /** A coordinator failed to load its partition. */
     record CoordinatorUnavailable(TopicPartition partition, long offset, @Nullable String reason)
             implements CoordinatorEvent, PartitionEvent {
         @Override
@@ -27,7 +27,7 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
         }
     }
 
-    /** A transaction is aborted after its timeout. */
+    /** A transaction timed out and is being aborted. */
     record TimedOut(Subject subject, int timeoutMs, String fenced) implements CoordinatorEvent {
         @Override
         public void log(Logger to) {
@@ -36,7 +36,7 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
         }
     }
 
-    /** A group with member epochs has a target assignment for a new epoch, or has lost its last member. */
+    /** A non-classic group got a target assignment for a new group epoch, or lost its last member. */
     record TargetAssigned(Subject subject, int epoch, int members, String assignor, String reason)
             implements CoordinatorEvent {
         @Override
@@ -47,10 +47,10 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
     }
 
     /**
-     * A member has a new epoch or other partitions. Its epoch is -1 if it has left, and -2 if it will return.
+     * A member's epoch or assignment changed. The epoch is -1 if the member left, and -2 if it left temporarily.
      *
-     * @param assigned the first of the partitions that it may keep, such as "orders-0 orders-1"
-     * @param revoking the same for those that it must revoke
+     * @param assigned the first few partitions that the member may keep, such as "orders-0 orders-1"
+     * @param revoking the first few partitions that the member must revoke
      */
     record MemberAssigned(Subject subject, String member, int epoch, String assigned, String revoking)
             implements CoordinatorEvent, Event.Summarized {
@@ -76,7 +76,7 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
         }
     }
 
-    /** A group with members has changed its type. */
+    /** A non-empty group was converted to another group protocol. */
     record Converted(Subject subject, String type, int members) implements CoordinatorEvent, Event.Summarized {
         @Override
         public String summary() {
@@ -89,7 +89,7 @@ public sealed interface CoordinatorEvent extends LoggedEvent {
         }
     }
 
-    /** A classic group has a new generation. */
+    /** A classic group rebalanced and started a new generation. */
     record Rebalanced(Subject subject, int generation, int members, String protocol, String reason)
             implements CoordinatorEvent {
         @Override

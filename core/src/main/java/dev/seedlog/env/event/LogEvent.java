@@ -4,7 +4,7 @@ import dev.seedlog.base.TopicPartition;
 import dev.seedlog.base.Uuid;
 import org.slf4j.Logger;
 
-/** A log has removed records. */
+/** An event in which records were removed from a log. */
 public sealed interface LogEvent extends PartitionEvent {
 
     /** An event that removes some or all records from {@code firstOffset} to {@code lastOffset}, both included. */
@@ -14,7 +14,7 @@ public sealed interface LogEvent extends PartitionEvent {
         long lastOffset();
     }
 
-    /** The reasons to advance the start of a log, other than its retention. */
+    /** The reasons, other than retention, for advancing the log start offset. */
     enum DeletionCause {
         /** A client has sent DeleteRecords. */
         DELETE_RECORDS,
@@ -28,7 +28,7 @@ public sealed interface LogEvent extends PartitionEvent {
         SNAPSHOT
     }
 
-    /** The end of the log has moved back. */
+    /** The log was truncated to a lower end offset. */
     record Truncated(TopicPartition partition, long fromOffset, long toOffset, long highWatermark)
             implements LogEvent, WithEnd {
         @Override
@@ -43,7 +43,10 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** The log was emptied, and continues at a later offset: that of a snapshot, or the start of its source. */
+    /**
+     * The log was emptied and restarts at a later offset: a snapshot's end offset, or the start offset of the log that
+     * is being replicated.
+     */
     record SkippedAhead(TopicPartition partition, long fromOffset, long toOffset) implements LogEvent {
         @Override
         public void log(Logger to) {
@@ -52,7 +55,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** A truncation has set aside records of an earlier process, which may be committed. */
+    /** A truncation quarantined records that were written before the last restart and may be committed. */
     record SetAsideUncertain(TopicPartition partition, long firstOffset, long lastOffset, String directory)
             implements LogEvent {
         @Override
@@ -63,7 +66,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** A truncation has set aside committed records that the leader lacks. */
+    /** A truncation quarantined committed records that the leader does not have. */
     record SetAsideCommitted(TopicPartition partition, long firstOffset, long lastOffset, String directory)
             implements LogEvent {
         @Override
@@ -74,7 +77,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** A truncation has set aside committed records, to fetch them again. */
+    /** A truncation quarantined committed records so that the replica can fetch them again. */
     record SetAsideForRepair(TopicPartition partition, long firstOffset, long lastOffset, String directory)
             implements LogEvent {
         @Override
@@ -84,7 +87,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** A whole log was renamed, and is no longer served. */
+    /** An entire log was quarantined: it was renamed and is no longer served. */
     record SetAsideLog(TopicPartition partition, Uuid topicId, LogExtent log, String path, String reason,
             long sizeBytes) implements LogEvent {
         @Override
@@ -96,7 +99,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** A compacted segment has replaced others. */
+    /** Compaction replaced one or more segments with a compacted segment. */
     record Compacted(TopicPartition partition, Uuid topicId, String directory, long firstOffset, long lastOffset,
             long fromBytes, long toBytes)
             implements LogEvent, Removal {
@@ -107,7 +110,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** Retention has deleted segments, the last of which had this age. */
+    /** Time-based retention deleted segments. {@code ageMs} is the age of the last deleted segment. */
     record DeletedByAge(TopicPartition partition, long firstOffset, long lastOffset, long retentionMs, long ageMs)
             implements LogEvent, Removal {
         @Override
@@ -117,7 +120,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** Retention has deleted segments because of the size of the log. */
+    /** Size-based retention deleted segments. */
     record DeletedBySize(TopicPartition partition, long firstOffset, long lastOffset, long retentionBytes,
             long remainingBytes) implements LogEvent, Removal {
         @Override
@@ -127,7 +130,7 @@ public sealed interface LogEvent extends PartitionEvent {
         }
     }
 
-    /** The start of the log has advanced on request. Some clients request that all the time. */
+    /** The log start offset advanced on request. Logged at DEBUG, because some clients request this constantly. */
     record Deleted(TopicPartition partition, long firstOffset, long lastOffset, DeletionCause cause)
             implements LogEvent, Removal {
         @Override

@@ -2,7 +2,7 @@ package dev.seedlog.env.event;
 
 import org.slf4j.Logger;
 
-/** An event with a log line. The line is for operators; no report depends on it. */
+/** An event that also writes a log line for operators. Simulator reports do not depend on the text of the line. */
 public interface LoggedEvent extends Event {
 
     /** Logs the line at its level. */

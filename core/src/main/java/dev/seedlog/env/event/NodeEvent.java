@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** An event that concerns a whole node. */
+/** An event that concerns an entire node. */
 public sealed interface NodeEvent extends LoggedEvent {
 
     @Override
@@ -32,7 +32,7 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
-    /** A log directory is no longer short of room. */
+    /** A log directory is no longer low on disk space. */
     record RegainedRoom(String path, long freeBytes) implements NodeEvent {
         @Override
         public void log(Logger to) {
@@ -40,7 +40,7 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
-    /** A node starts on a full disk. */
+    /** A node deleted its ballast file to free enough disk space to start. */
     record ReleasedBallast(String path, long freeBytes) implements NodeEvent {
         @Override
         public void log(Logger to) {
@@ -66,7 +66,7 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
-    /** Logs have vanished from a log directory. */
+    /** Logs that a log directory's checkpoints list are missing from the directory. */
     record FoundLogsMissing(String path, List<TopicPartition> partitions) implements NodeEvent {
         @Override
         public void log(Logger to) {
@@ -75,7 +75,7 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
-    /** A log has outlived its topic, because its broker was down or had set it aside. */
+    /** A broker is deleting a deleted topic's log, left over because the broker was down or had quarantined it. */
     record DeletesLogOfDeletedTopic(String path, Uuid topicId) implements NodeEvent {
         @Override
         public void log(Logger to) {
@@ -83,7 +83,7 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
-    /** A running broker has a new broker epoch. */
+    /** A running broker re-registered and received a new broker epoch. */
     record RegisteredAgain(int brokerId, long fromEpoch, long toEpoch) implements NodeEvent {
         @Override
         public void log(Logger to) {
@@ -92,7 +92,7 @@ public sealed interface NodeEvent extends LoggedEvent {
         }
     }
 
-    /** The controller has fenced a broker whose process has ended. */
+    /** The controller fenced a broker before its session expired, because the broker's process is gone. */
     record FencedEarly(int goneBrokerId) implements NodeEvent {
         @Override
         public void log(Logger to) {

@@ -12,12 +12,12 @@ public interface PartitionEvent extends LoggedEvent {
         return Subject.of(partition());
     }
 
-    /** An event that shows where the log of its replica ends. */
+    /** An event that includes the replica's log end offset. */
     interface WithEnd extends PartitionEvent {
         long endOffset();
     }
 
-    /** An event that has all offsets of the log of its replica. */
+    /** An event that includes the replica's log start offset, log end offset and high watermark. */
     interface WithExtent extends WithEnd {
         LogExtent log();
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** An event of a node's replica of the metadata log. */
+/** An event that concerns this node's replica of the metadata log. */
 public sealed interface QuorumEvent extends LoggedEvent {
 
     @Override
@@ -20,7 +20,7 @@ public sealed interface QuorumEvent extends LoggedEvent {
         }
     }
 
-    /** This node has another role than that of the leader. The id of an unknown leader is -1. */
+    /** This node changed to a Raft role other than leader. {@code leaderId} is -1 if the leader is unknown. */
     record ChangedRole(Enum<?> role, int epoch, int leaderId) implements QuorumEvent {
         @Override
         public void log(Logger to) {
@@ -36,7 +36,7 @@ public sealed interface QuorumEvent extends LoggedEvent {
         }
     }
 
-    /** The leader has appended a voter set, which is in force before it is committed (KIP-853). */
+    /** The leader has appended a voter set, which takes effect before it is committed (KIP-853). */
     record AppendedVoters(List<Integer> voters, long offset, int epoch) implements QuorumEvent {
         @Override
         public void log(Logger to) {
@@ -44,7 +44,7 @@ public sealed interface QuorumEvent extends LoggedEvent {
         }
     }
 
-    /** A snapshot has replaced the metadata. */
+    /** This node replaced its metadata with the contents of a snapshot. */
     record LoadedSnapshot(long endOffset, int epoch) implements QuorumEvent {
         @Override
         public void log(Logger to) {
@@ -77,7 +77,7 @@ public sealed interface QuorumEvent extends LoggedEvent {
         }
     }
 
-    /** The metadata log is corrupt, and is fetched again. */
+    /** The metadata log is corrupt, so this node started to fetch it again from the leader. */
     record BeganRepair(@Nullable String reason) implements QuorumEvent {
         @Override
         public void log(Logger to) {
@@ -86,7 +86,7 @@ public sealed interface QuorumEvent extends LoggedEvent {
         }
     }
 
-    /** The metadata log was fetched again. */
+    /** This node finished repairing its metadata log from the leader. */
     record CompletedRepair(long endOffset) implements QuorumEvent {
         @Override
         public void log(Logger to) {

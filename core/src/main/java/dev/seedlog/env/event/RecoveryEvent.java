@@ -4,10 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** The recovery of a log has found something, or has ended. */
+/** Log recovery found a problem or finished. */
 public sealed interface RecoveryEvent extends PartitionEvent {
 
-    /** A log was loaded after a check of its last segments. */
+    /** A log was loaded after recovery verified its last segments. */
     record Recovered(TopicPartition partition, long startOffset, long endOffset, long checkedFromOffset,
             long replayedFromOffset) implements RecoveryEvent, WithEnd {
         @Override
@@ -26,7 +26,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
         }
     }
 
-    /** A log ends at an invalid batch, and valid ones followed. */
+    /** Recovery truncated a log at an invalid batch and quarantined the tail, because valid batches followed. */
     record SetAsideTail(TopicPartition partition, String directory, long endOffset, String reason, long sizeBytes,
             String suffix) implements RecoveryEvent {
         @Override
@@ -37,7 +37,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
         }
     }
 
-    /** A log ends at an invalid batch, as it may after a crash. */
+    /** A log ends in an invalid batch with no valid batch after it. Such a torn write is expected after a crash. */
     record FoundTornTail(TopicPartition partition, String directory, long endOffset, String reason)
             implements RecoveryEvent {
         @Override
@@ -46,7 +46,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
         }
     }
 
-    /** The first segments of a log have vanished. */
+    /** The first segments of a log are missing. */
     record FoundStartMissing(TopicPartition partition, String directory, long firstOffset, long startOffset)
             implements RecoveryEvent {
         @Override
@@ -56,7 +56,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
         }
     }
 
-    /** The last segment of a log has vanished. */
+    /** The last segment of a log is missing. */
     record FoundEndMissing(TopicPartition partition, String directory, long endOffset, long segmentOffset)
             implements RecoveryEvent {
         @Override
@@ -66,7 +66,7 @@ public sealed interface RecoveryEvent extends PartitionEvent {
         }
     }
 
-    /** A segment in front of the start of its log was renamed. */
+    /** Recovery quarantined a segment that appears to precede the start of its log. */
     record SetAsideSegment(TopicPartition partition, String directory, String segment, String suffix)
             implements RecoveryEvent {
         @Override

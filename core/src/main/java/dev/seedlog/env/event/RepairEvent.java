@@ -4,10 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import java.util.List;
 import org.slf4j.Logger;
 
-/** A replica has found damage, or repairs it. */
+/** A replica detected corruption or is repairing it. */
 public sealed interface RepairEvent extends PartitionEvent {
 
-    /** Batches of a segment are corrupt. */
+    /** A segment contains corrupt batches. */
     record FoundDamage(TopicPartition partition, String range, String path) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -16,11 +16,11 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** An operator has given up damaged records. The command prints that itself. */
+    /** An operator discarded corrupt records. The command prints its own message, so this event has no log line. */
     record GaveUpRange(Subject subject, String range) implements Event {
     }
 
-    /** No replica has the records of a damaged range. */
+    /** No replica has an intact copy of a corrupt offset range, so readers skip the range. */
     record SkipsRange(TopicPartition partition, String range) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -28,7 +28,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** A file that is derived from a segment is corrupt. */
+    /** A segment's index or producer snapshot is corrupt. */
     record FoundDamagedIndex(TopicPartition partition, String segment) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -36,7 +36,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** The indexes of a segment were written again from its batches. */
+    /** A segment's indexes were rebuilt from its batches. */
     record RebuiltIndexes(TopicPartition partition, String segment) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -44,7 +44,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** Damaged checkpoints of a log are written again from memory. */
+    /** A log's corrupt checkpoint files are being rewritten from memory. */
     record RewroteFiles(TopicPartition partition, String names, String directory) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -52,7 +52,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** A segment that was deleted while it was open gets a name again. */
+    /** A segment file was deleted while the broker had it open, and is being recreated. */
     record RestoredSegment(TopicPartition partition, String path) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -60,7 +60,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** The leader's batches have replaced damaged ones. */
+    /** Corrupt batches were replaced with the leader's copies. */
     record RepairedRange(TopicPartition partition, String range, String setAsideIn) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -69,7 +69,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** A set-aside file whose records are in the log again was deleted. */
+    /** A quarantined file was deleted after all its records had been restored to the log. */
     record DeletedRefetchedFile(TopicPartition partition, String path, long sizeBytes) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -78,7 +78,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** A set-aside file whose records are in the log again was marked as such. */
+    /** A quarantined file was renamed to show that all its records have been restored to the log. */
     record RenamedRefetchedFile(TopicPartition partition, String path, String renamed) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -86,7 +86,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** All damage of a log is repaired. */
+    /** All corruption in a log has been repaired. */
     record Repaired(TopicPartition partition) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -94,7 +94,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** The leader lacks the damaged records too. */
+    /** A repair was postponed because the leader has no intact copy of the records either. */
     record PostponedRepair(TopicPartition partition, int leaderId, String range, int brokerId) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -103,7 +103,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** A damaged replica has left the ISR, and leads no more. */
+    /** A corrupt replica left the ISR and is no longer the leader. */
     record Resigned(TopicPartition partition, int brokerId, int leaderId, List<Integer> isr) implements RepairEvent {
         @Override
         public void log(Logger to) {
@@ -121,7 +121,7 @@ public sealed interface RepairEvent extends PartitionEvent {
         }
     }
 
-    /** A replica truncates its log in front of the damage. */
+    /** A replica is truncating its log to before the corrupt range, in order to fetch the records again. */
     record BeganRefetch(TopicPartition partition, long fromOffset, String range) implements RepairEvent {
         @Override
         public void log(Logger to) {

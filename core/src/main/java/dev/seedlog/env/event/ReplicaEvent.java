@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** A replica has changed its role, or its log directory. */
+/** An event that concerns a replica's role or its log directory. */
 public sealed interface ReplicaEvent extends PartitionEvent {
 
-    /** A replica has started to lead. */
+    /** A replica became the leader. */
     record BecameLeader(TopicPartition partition, int brokerId, int epoch, LogExtent log)
             implements ReplicaEvent, WithExtent {
         @Override
@@ -56,7 +56,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A replica has fewer records than it had. */
+    /** A broker reported that its replica has lost records. */
     record ReportedIncomplete(TopicPartition partition, int brokerId, String reason) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -76,7 +76,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** The metadata counts on a log that an earlier process has set aside. */
+    /** A partition is offline because the metadata relies on a log that was quarantined before the last restart. */
     record AwaitsSetAsideLog(TopicPartition partition, String path, String formerPath) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -86,7 +86,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** An elected replica has records of a leader epoch that the metadata has not reached. */
+    /** An elected replica is not served because its log contains a higher leader epoch than the metadata knows. */
     record AheadOfMetadata(TopicPartition partition, int logEpoch, int leaderEpoch) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -97,7 +97,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A new replica has the log of an earlier assignment. */
+    /** A newly assigned replica found a log that is left over from an earlier assignment. */
     record FoundOutdatedLog(TopicPartition partition, LogExtent log) implements ReplicaEvent, WithExtent {
         @Override
         public void log(Logger to) {
@@ -107,7 +107,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A follower has not appended its leader's records. */
+    /** A follower rejected the records that it fetched from its leader. */
     record RejectedFetch(TopicPartition partition, int epoch, String reason) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -115,7 +115,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A follower has failed. */
+    /** A follower stopped fetching because of an error. */
     record StoppedFetching(TopicPartition partition, int epoch, @Nullable String reason) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -123,7 +123,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A log is copied to another log directory (KIP-113). */
+    /** A log directory move started (KIP-113). */
     record BeganMove(TopicPartition partition, String source, String target, LogExtent log, long copiedToOffset)
             implements ReplicaEvent, WithExtent {
         @Override
@@ -133,7 +133,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A move between log directories has begun its next step. */
+    /** A log directory move advanced to its next state. */
     record AdvancedMove(TopicPartition partition, Enum<?> state) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -141,7 +141,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A copy was not flushed in time. */
+    /** A log directory move was paused because the destination log was not flushed in time. */
     record PausedMove(TopicPartition partition, String target) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -149,7 +149,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A copy has replaced its log. */
+    /** A log directory move completed: the destination log replaced the source log. */
     record Moved(TopicPartition partition, String source, String target, LogExtent log)
             implements ReplicaEvent, WithExtent {
         @Override
@@ -159,7 +159,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A log stays in its log directory. */
+    /** A log directory move was cancelled, so the log stays in its current directory. */
     record CancelledMove(TopicPartition partition, String source, String target) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -167,7 +167,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A log cannot be copied at present. */
+    /** A log directory move failed and will be retried. */
     record MoveFailed(TopicPartition partition, String target, @Nullable String reason) implements ReplicaEvent {
         @Override
         public void log(Logger to) {
@@ -175,7 +175,7 @@ public sealed interface ReplicaEvent extends PartitionEvent {
         }
     }
 
-    /** A leader has resigned, because its log directory is short of room. */
+    /** A leader resigned because its log directory is low on disk space. */
     record HandedOver(TopicPartition partition, String directory, int leaderId) implements ReplicaEvent {
         @Override
         public void log(Logger to) {

@@ -3,7 +3,7 @@ package dev.seedlog.env.event;
 import dev.seedlog.base.TopicPartition;
 import org.slf4j.Logger;
 
-/** An event of a share partition at its leader. The subject is its group. */
+/** An event on the leader of a share partition. The event's subject is the share group. */
 public sealed interface ShareEvent extends LoggedEvent, Event.Summarized {
 
     TopicPartition partition();
@@ -23,7 +23,7 @@ public sealed interface ShareEvent extends LoggedEvent, Event.Summarized {
         }
     }
 
-    /** The leader has dropped the state with its locks. */
+    /** The leader discarded the share partition's in-memory state, including its acquisition locks. */
     record PartitionUnloaded(Subject subject, TopicPartition partition, long startOffset, String reason)
             implements ShareEvent {
         @Override
@@ -32,7 +32,7 @@ public sealed interface ShareEvent extends LoggedEvent, Event.Summarized {
         }
     }
 
-    /** Members have not acknowledged records in time. */
+    /** Acquisition locks expired because members did not acknowledge the records in time. */
     record LocksExpired(Subject subject, TopicPartition partition, long count) implements ShareEvent {
         @Override
         public String summary() {

@@ -4,10 +4,10 @@ import dev.seedlog.base.TopicPartition;
 import java.util.Locale;
 
 /**
- * A thing that an event or a violation is about.
+ * The entity, such as a partition or a group, that an event or a violation found by the simulator refers to.
  *
- * @param kind its kind
- * @param name its name, such as {@code orders-0}; empty for all things of the kind
+ * @param kind the type of entity
+ * @param name the entity's name, such as {@code orders-0}; empty for all entities of that type
  */
 public record Subject(Kind kind, String name) implements Comparable<Subject> {
 

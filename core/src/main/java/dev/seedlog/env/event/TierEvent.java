@@ -3,7 +3,7 @@ package dev.seedlog.env.event;
 import dev.seedlog.base.TopicPartition;
 import org.slf4j.Logger;
 
-/** An event of a partition with tiered storage. All offset ranges include {@code lastOffset}. */
+/** A tiered storage event for a partition. All offset ranges include {@code lastOffset}. */
 public sealed interface TierEvent extends PartitionEvent {
     /** A leader has written its epoch into the manifest, which fences all earlier leaders. */
     record ClaimedManifest(TopicPartition partition, int leaderEpoch, long startOffset, long uploadedEndOffset)
@@ -15,7 +15,7 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** The manifest lists another segment. */
+    /** A segment was uploaded and added to the partition's manifest. */
     record Uploaded(TopicPartition partition, long firstOffset, long lastOffset, long sizeBytes) implements TierEvent {
         @Override
         public void log(Logger to) {
@@ -23,7 +23,7 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** Retention or DeleteRecords has advanced the start in the manifest. */
+    /** Retention or DeleteRecords has advanced the log start offset in the manifest. */
     record AdvancedStart(TopicPartition partition, long firstOffset, long lastOffset, String reason)
             implements TierEvent, LogEvent.Removal {
         @Override
@@ -33,7 +33,7 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** A replica has deleted segments whose records are in the object store. */
+    /** A replica deleted local segments whose records are in the object store. */
     record DeletedLocally(TopicPartition partition, long firstOffset, long lastOffset) implements TierEvent {
         @Override
         public void log(Logger to) {
@@ -42,7 +42,7 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** A follower begins its log after the uploaded records. */
+    /** A follower skipped the records that are in the object store, and starts its local log after them. */
     record SkippedUploaded(TopicPartition partition, long toOffset) implements TierEvent {
         @Override
         public void log(Logger to) {
@@ -51,7 +51,7 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** An elected replica lacks uploaded records, and continues after them, so that no offset is reused. */
+    /** A new leader's log ends before the uploaded records do. The leader skips past them so no offset is reused. */
     record ContinuedAfterUploads(TopicPartition partition, long logEndOffset, long uploadedEndOffset)
             implements TierEvent {
         @Override
@@ -61,7 +61,10 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** The leader lacks uploaded records, after an unclean election or a loss of data. */
+    /**
+     * The manifest was truncated because the leader does not have some uploaded records, following an unclean election
+     * or data loss.
+     */
     record CutManifest(TopicPartition partition, long firstOffset, long lastOffset, String url) implements TierEvent {
         @Override
         public void log(Logger to) {
@@ -71,7 +74,7 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** The manifest was missing, damaged or outdated, and the indexes of the segments have replaced it. */
+    /** The manifest was missing, corrupt or outdated, and was rebuilt from the indexes of the uploaded segments. */
     record RebuiltManifest(TopicPartition partition, String reason, long startOffset, long uploadedEndOffset)
             implements TierEvent {
         @Override
@@ -81,7 +84,7 @@ public sealed interface TierEvent extends PartitionEvent {
         }
     }
 
-    /** Objects do not connect to the log, because records between them are missing. */
+    /** Uploaded segments were quarantined because records are missing between those segments and the log. */
     record SetAsideObjects(TopicPartition partition, long belowOffset, String url) implements TierEvent {
         @Override
         public void log(Logger to) {

@@ -1,10 +1,10 @@
 /**
- * The events that explain an incident, as records: elections, truncations, repairs, rebalances. Code passes them to
- * {@code Probes.report}, never for each record or request. The log line, the simulator's report and its page are three
- * views of an event. Begin with {@code Event} and {@code ReplicaEvent}.
+ * Structured events that help to explain an incident: elections, truncations, repairs and rebalances. Code reports an
+ * event through {@code Probes.report}, and never does so per record or per request. The same event feeds the broker's
+ * log, the simulator's report and the timeline viewer. Start reading at {@code Event} and {@code ReplicaEvent}.
  *
- * <p>Changes of the metadata are in {@code metadata.MetadataChange}. Lines that explain no incident, such as those of
- * each start, are only logged.
+ * <p>Metadata changes are defined in {@code metadata.MetadataChange}. Messages that do not help to explain an incident,
+ * such as routine startup messages, are logged without an event.
  */
 @NullMarked
 package dev.seedlog.env.event;

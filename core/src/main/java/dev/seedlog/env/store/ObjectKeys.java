@@ -2,7 +2,7 @@ package dev.seedlog.env.store;
 
 import java.util.regex.Pattern;
 
-/** The rule for the keys of an {@link ObjectStore}. A valid key needs no escaping, and cannot leave its location. */
+/** Validates {@link ObjectStore} keys. A valid key needs no escaping and cannot point outside the base location. */
 public final class ObjectKeys {
     private static final Pattern PART = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]+");
 
@@ -19,7 +19,7 @@ public final class ObjectKeys {
         return true;
     }
 
-    /** Whether a valid key can begin with this text. */
+    /** Whether a valid key can start with this prefix. */
     public static boolean isValidPrefix(String prefix) {
         return isValid(prefix + "x");
     }

@@ -6,16 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects below one location of a store, such as a prefix in an S3 bucket. Keys are relative to the location. They
- * consist of letters, digits, {@code .}, {@code _} and {@code -}, with {@code /} between their parts. A request for
- * another key is rejected, and listings leave such objects out ({@link ObjectKeys}). No key may be the folder of
- * another.
+ * An asynchronous client for the objects under one base location, such as a prefix in an S3 bucket. Keys are relative
+ * to that location. A key consists of parts separated by {@code /}, and each part consists of letters, digits,
+ * {@code .}, {@code _} and {@code -}. Requests for invalid keys are rejected, and listings omit objects with invalid
+ * keys ({@link ObjectKeys}). A key must not be a parent folder of another key.
  *
- * <p>No call blocks. Each result arrives exactly once, in a later turn of the calling shard; a request that gets no
- * response fails after {@link ObjectStoreConfig#timeoutMs()}. Reads and listings see all writes that have succeeded.
+ * <p>No call blocks. Each result is delivered exactly once, in a later event loop iteration of the calling shard. A
+ * request that gets no response fails after {@link ObjectStoreConfig#timeoutMs()}. Reads and listings see all writes
+ * that have succeeded.
  *
- * <p>A write that fails with {@link StoreError.Kind#UNAVAILABLE} may have taken effect, or may still do so much later.
- * No request is repeated by the store: the caller decides.
+ * <p>A write that fails with {@link StoreError.Kind#UNAVAILABLE} may have taken effect, or may still take effect much
+ * later. Implementations never retry a request; retries are up to the caller.
  */
 public interface ObjectStore {
     /** The number of objects in a full page of {@link #list}, as in S3. */
@@ -32,13 +33,13 @@ public interface ObjectStore {
      */
     void put(String key, BufferSlice content, PutCondition condition, StoreDone<String> done);
 
-    /** Begins an object that is too large for memory. Nothing is sent before its first part. */
+    /** Starts a multipart upload for an object that is too large for memory. Nothing is sent before the first part. */
     ObjectUpload upload(String key);
 
     /** The smallest size of a part of an upload, except for its last part. */
     int minPartBytes();
 
-    /** Discards the parts of all unfinished uploads whose keys begin with the prefix. These uploads then fail. */
+    /** Discards the parts of all unfinished uploads whose keys start with the prefix. These uploads then fail. */
     void abortUploads(String prefix, StoreDone<@Nullable Void> done);
 
     /**
@@ -49,19 +50,17 @@ public interface ObjectStore {
      */
     void get(String key, long position, int maxBytes, StoreDone<ObjectContent> done);
 
-    /**
-     * Like {@link #get}, but the bytes are only valid during the callback, so that the store can reuse their memory.
-     */
+    /** Like {@link #get}, but the bytes are only valid during the callback, so that their memory can be reused. */
     default void read(String key, long position, int maxBytes, StoreDone<BufferSlice> done) {
         get(key, position, maxBytes,
                 StoreDone.of(content -> done.onSuccess(BufferSlice.of(content.bytes())), done::onFailure));
     }
 
     /**
-     * Lists objects. Those of one folder are in the order of their keys. The order of folders depends on the store:
+     * Lists objects. The objects within a folder are sorted by key. The order of folders depends on the object store:
      * SeaweedFS has {@code a/x} before {@code a-b/x}, and S3 after it.
      *
-     * @param prefix the beginning of the keys: empty, or ending with a slash
+     * @param prefix the key prefix: empty, or ending with a slash
      * @param afterKey the last key of the previous page; empty for the first page
      * @param done gets a page, which is the last one if it has fewer than {@link #MAX_PAGE_OBJECTS} objects
      */

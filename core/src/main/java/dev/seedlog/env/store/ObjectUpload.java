@@ -4,8 +4,9 @@ import dev.seedlog.base.BufferSlice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object that is sent in parts, one at a time (S3's multipart upload). It becomes visible atomically with its last
- * part. After a failure only {@link #abort} may be called. The bytes of a part must not change before its success.
+ * A multipart upload, which sends an object one part at a time. The object becomes visible atomically when the last
+ * part is uploaded. After a failure, only {@link #abort} may be called. The bytes of a part must not change until that
+ * part has been uploaded successfully.
  */
 public interface ObjectUpload {
     /** Sends a part that is not the last one. It has at least {@link ObjectStore#minPartBytes()} bytes. */
@@ -15,7 +16,7 @@ public interface ObjectUpload {
     void complete(BufferSlice lastPart, StoreDone<@Nullable Void> done);
 
     /**
-     * Discards the parts, if the store can be reached. A pending request still gets its result, and a pending
+     * Discards the parts, if the object store can be reached. A pending request still gets its result, and a pending
      * completion may still create the object.
      */
     void abort();

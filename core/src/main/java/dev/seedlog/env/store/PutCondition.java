@@ -1,7 +1,7 @@
 package dev.seedlog.env.store;
 
 /**
- * The state that an object must have for a put to replace it.
+ * The precondition of a conditional put: the state that the object must be in for the write to succeed.
  *
  * @param version the expected version, for {@link Kind#IF_VERSION}; otherwise empty
  */

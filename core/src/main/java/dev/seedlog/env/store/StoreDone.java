@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the result of a request to an {@link ObjectStore}. One of the methods is called, once.
+ * Receives the result of a request to an {@link ObjectStore}. Exactly one method is called, once.
  *
  * @param <T> the result of a request that succeeds
  */

@@ -13,13 +13,13 @@ public record StoreError(Kind kind, String url, String reason) {
         NOT_FOUND,
         /** The condition of a put does not hold, or another put has raced with it. Nothing was written. */
         CONDITION_FAILED,
-        /** The store asks for fewer requests. Nothing was written. */
+        /** The object store is throttling requests. Nothing was written. */
         THROTTLED,
         /** The bucket or directory is missing or full, or the credentials are wrong. Nothing was written. */
         REJECTED,
-        /** No response has arrived, or the store has failed. A write may take effect nevertheless. */
+        /** No response has arrived, or the object store has failed. A write may take effect nevertheless. */
         UNAVAILABLE,
-        /** The content is not what was written. Only readers that verify it report this, not the store. */
+        /** The content is corrupt. Reported by readers that verify the content, never by the object store. */
         DAMAGED
     }
 

@@ -1,4 +1,4 @@
-/** The interface to an object store, such as S3. Begin with {@link dev.seedlog.env.store.ObjectStore}. */
+/** The interface to an object store, such as S3. Start reading at {@link dev.seedlog.env.store.ObjectStore}. */
 @NullMarked
 package dev.seedlog.env.store;
 
