@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.pcollections.TreePMap;
 
 /**
- * An immutable set of ACLs that finds those of a resource without reading the others.
+ * An immutable set of ACLs, indexed by resource so that a lookup does not scan unrelated ACLs.
  *
  * @param byResource the ACLs of each resource, by id
  */

@@ -1,7 +1,8 @@
 package dev.seedlog.metadata;
 
 /**
- * The resources that an ACL is about: one by its name, those with a prefix, or all of a type.
+ * The resource pattern of an ACL: a single named resource, all resources with a name prefix, or all resources of a
+ * type.
  *
  * @param type the code of the resource type, such as 2 for topics
  * @param pattern {@link #LITERAL} or {@link #PREFIXED}

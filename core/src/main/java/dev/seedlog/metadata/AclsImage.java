@@ -10,11 +10,11 @@ import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
- * The access control lists. The records are kept as written.
+ * The ACLs in a metadata image, stored as their original metadata records.
  *
  * @param byId all ACLs by id
  * @param all the same ACLs by resource
- * @param byGrantee the same ACLs by principal and host, so that a decision reads none about other clients
+ * @param byGrantee the same ACLs by principal and host, so that authorization does not scan the ACLs of other clients
  */
 public record AclsImage(TreePMap<Uuid, AccessControlEntryRecord> byId, AclIndex all,
         TreePMap<Grantee, AclIndex> byGrantee) {
@@ -22,7 +22,10 @@ public record AclsImage(TreePMap<Uuid, AccessControlEntryRecord> byId, AclIndex 
     /** There are no ACLs. */
     public static final AclsImage EMPTY = new AclsImage(TreePMap.empty(), AclIndex.EMPTY, TreePMap.empty());
 
-    /** The principal and the host of an ACL, each of which may be a wildcard. A principal's ranges come last. */
+    /**
+     * The principal and host of an ACL, either of which may be a wildcard. For a given principal, CIDR ranges sort
+     * after all other hosts.
+     */
     public record Grantee(String principal, String host) implements Comparable<Grantee> {
         @Override
         public int compareTo(Grantee that) {

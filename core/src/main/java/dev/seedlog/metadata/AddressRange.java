@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A range of IP addresses in CIDR notation, as the host of an ACL: {@code 10.0.0.0/8} or {@code 2001:db8::/32}
- * (KIP-1276). A range of one IP version contains no address of the other. Names are never resolved.
+ * (KIP-1276). An IPv4 range never matches an IPv6 address, or vice versa. Host names are never resolved.
  */
 public final class AddressRange {
 
@@ -24,7 +24,7 @@ public final class AddressRange {
     private final Bits prefix;
     private final int addressBits;
 
-    /** A number with its width. */
+    /** A bit string, stored as a value and a length in bits. */
     private record Bits(BigInteger value, int count) {
         static final Bits NONE = new Bits(BigInteger.ZERO, 0);
 

@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The balancer's part of the metadata: the goals that operators have set, and the reassignments and throttles that it
- * owns. Plans are not stored; the next controller makes its own.
+ * The replica balancer's persistent state in the cluster metadata: the goals that operators have set, and the
+ * reassignments and throttles that the balancer manages. Plans are not stored; a new active controller computes its own
+ * plan.
  *
- * <p>The entries are settings of broker -2, which no node is and no client can alter. Kafka and earlier releases keep
- * such records without acting on them. A change is the difference between two of these values ({@link #recordsTo}).
+ * <p>The entries are stored as dynamic configuration of the nonexistent broker -2, which clients cannot alter. Kafka
+ * and earlier Seedlog releases preserve these records without acting on them. To change the state, build a new image
+ * and append the records that {@link #recordsTo} returns.
  */
 public record BalancerImage(TreePMap<String, String> entries) {
     static final ConfigResource RESOURCE = ConfigResource.broker(-2);
@@ -62,7 +64,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
         return new BalancerImage(image.configs().of(RESOURCE));
     }
 
-    /** The records that turn this value into another. */
+    /** The records that transform this image into {@code next}. */
     public List<MetadataRecord> recordsTo(BalancerImage next) {
         Set<String> keys = new TreeSet<>(entries.keySet());
         keys.addAll(next.entries.keySet());
@@ -75,7 +77,7 @@ public record BalancerImage(TreePMap<String, String> entries) {
         return entries.keySet().stream().anyMatch(key -> !key.startsWith(MAINTENANCE));
     }
 
-    /** The entries without moves and throttles, whose effects are logged anyway. */
+    /** The entries without reassignments and throttles, whose effects are logged anyway. */
     Map<String, String> goals() {
         Map<String, String> goals = new TreeMap<>(entries);
         goals.keySet().removeIf(key -> key.startsWith(MOVE) || key.startsWith(THROTTLE));

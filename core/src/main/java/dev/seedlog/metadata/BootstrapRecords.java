@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.pcollections.TreePMap;
 
-/** The first records of a cluster: those of {@code bootstrap.checkpoint}, and those that the first leader appends. */
+/**
+ * Builds the initial metadata records of a new cluster: the contents of {@code bootstrap.checkpoint}, and the records
+ * that the first quorum leader appends.
+ */
 public final class BootstrapRecords {
 
     private static final String MIN_IN_SYNC_REPLICAS = "min.insync.replicas";
@@ -39,7 +42,7 @@ public final class BootstrapRecords {
         return checkpoint(features.version(), features.levels());
     }
 
-    /** The records of a cluster that is founded with an object store. It has no Kafka to go back to. */
+    /** The records for bootstrapping a cluster with an object store. Such a cluster needs no rollback to Kafka. */
     public static List<MetadataRecord> withTiering(List<MetadataRecord> checkpoint) {
         List<MetadataRecord> records = new ArrayList<>(checkpoint);
         records.add(ImageSnapshot.feature(SupportedFeatures.SEEDLOG, (short) 1));

@@ -72,7 +72,7 @@ public record BrokerImage(RegisterBrokerRecord registration) {
         return registration.fenced();
     }
 
-    /** Whether the broker moves its leaderships to others before it stops. */
+    /** Whether the broker is transferring its leaderships to other brokers before it stops. */
     public boolean inControlledShutdown() {
         return registration.inControlledShutdown();
     }

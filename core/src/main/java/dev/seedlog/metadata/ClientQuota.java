@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The quota that applies to a client. Its usage is counted for all clients with the same user and client id here.
+ * The quota that applies to a client. Clients that resolve to the same {@code user} and {@code clientId} share the
+ * quota, and their usage is counted together.
  *
  * @param key the kind of quota
  * @param user the user; empty if the quota is shared by all users
@@ -17,12 +18,12 @@ public record ClientQuota(QuotaKey key, String user, String clientId, double lim
     private static final String OTHERS = "(others)";
     private static final int MAX_CLIENT_ID_LENGTH = 256;
 
-    /** Usage is kept under the client id, so long ones that begin alike share it. */
+    /** Truncates the client id under which usage is tracked, so long ids with a common prefix share a quota. */
     public ClientQuota {
         clientId = clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID_LENGTH));
     }
 
-    /** The same quota, shared by those client ids of the user whose usage a node has no room for. */
+    /** The same quota, shared by all of the user's client ids that the node has no capacity to track separately. */
     public ClientQuota ofOtherClientIds() {
         return clientId.isEmpty() ? this : new ClientQuota(key, user, OTHERS, limit);
     }

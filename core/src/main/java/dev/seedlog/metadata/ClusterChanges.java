@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the differences between two images, as events. */
+/** Compares two metadata images and reports the differences as events. */
 public final class ClusterChanges {
 
     private ClusterChanges() {

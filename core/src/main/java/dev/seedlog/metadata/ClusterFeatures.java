@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The features of a new cluster.
+ * The initial feature levels of a new cluster.
  *
  * @param version the metadata version
  * @param levels the levels of other features by name; missing ones have level 0

@@ -8,7 +8,7 @@ import dev.seedlog.wire.metadata.UnfenceBrokerRecord;
 import dev.seedlog.wire.metadata.UnregisterBrokerRecord;
 import dev.seedlog.wire.metadata.UnregisterControllerRecord;
 
-/** Applies the records about brokers and controllers. */
+/** Applies broker and controller registration records to a metadata image. */
 final class ClusterRecords {
 
     private ClusterRecords() {

@@ -1,7 +1,7 @@
 package dev.seedlog.metadata;
 
 /**
- * The resource of a configuration.
+ * The resource, such as a topic or a broker, that a dynamic configuration applies to.
  *
  * @param type one of the types below; unknown ones are preserved
  * @param name the resource's name; empty for the default of all brokers

@@ -3,7 +3,7 @@ package dev.seedlog.metadata;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The source of a configuration's value, with its number in DescribeConfigs responses (KIP-226). */
+/** Where a configuration value comes from, with the id used in DescribeConfigs responses (KIP-226). */
 public enum ConfigSource {
     /** The topic's own configuration. */
     TOPIC(1, "topic"),

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The configurations that are set, without defaults.
+ * The dynamic configurations in a metadata image. Contains only explicitly set values, not defaults.
  *
  * @param byResource the values by key, by resource
  */

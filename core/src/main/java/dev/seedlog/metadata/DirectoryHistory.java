@@ -6,9 +6,10 @@ import dev.seedlog.wire.message.BrokerRegistrationRequest;
 import java.util.List;
 
 /**
- * The last processes that used a log directory. If the registered one is not among them, the directory was restored
- * from an older copy. A broker sends this in a tagged field of its registration, which Kafka ignores. The broker cannot
- * decide by itself, because its metadata log may be as old.
+ * The most recent broker incarnations that used a log directory. If the currently registered incarnation is not among
+ * them, the directory was restored from an older backup. A broker sends this history to the controller in a tagged
+ * field of its registration, which Kafka ignores. The broker cannot detect the restore by itself, because its copy of
+ * the metadata log may be just as old.
  *
  * @param directory the directory's id
  * @param incarnations the incarnation ids of the processes; empty if they are not known

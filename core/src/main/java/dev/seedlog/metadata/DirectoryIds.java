@@ -5,7 +5,7 @@ import dev.seedlog.env.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Directory ids that describe the state of a replica (KIP-858). */
+/** Reserved directory ids that describe a replica's state instead of naming a log directory (KIP-858). */
 public final class DirectoryIds {
 
     /** The replica was created before directories had ids. */

@@ -1,8 +1,9 @@
 package dev.seedlog.metadata;
 
 /**
- * How far epochs and ids jump when the quorum is recovered from a copy of the metadata. The lost quorum may have issued
- * any number of them after the copy, and logs and clients still have those. Each jump exceeds what a cluster uses up.
+ * Defines how far epochs and producer ids are advanced when the quorum is recovered from a copy of the metadata. The
+ * lost quorum may have issued an unknown number of epochs and ids after the copy was taken, and logs and clients still
+ * hold those values. To avoid reusing a value, each jump is larger than what a cluster consumes in practice.
  */
 public final class EpochJumps {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds images from committed records of the metadata log. The records of a transaction (KIP-868) are published
- * together at its end, or never if it is aborted.
+ * Builds metadata images from the committed records of the metadata log. The records of a metadata transaction
+ * (KIP-868) are published together when the transaction ends, and are never published if it is aborted.
  */
 public final class ImageLoader {
 

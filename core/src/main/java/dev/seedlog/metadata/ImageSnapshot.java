@@ -12,8 +12,9 @@ import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
- * Converts an image to the fewest records, and back. The order is that of Kafka's snapshots: features with the metadata
- * version first, brokers and controllers, topics, configurations, quotas, producer ids, ACLs, credentials, tokens.
+ * Converts a metadata image to the minimal list of records that recreates it, and back. The records are in the same
+ * order as in Kafka's snapshots: features (metadata version first), brokers and controllers, topics, configurations,
+ * quotas, producer ids, ACLs, credentials and tokens.
  */
 public final class ImageSnapshot {
 

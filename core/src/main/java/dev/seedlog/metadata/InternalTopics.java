@@ -3,9 +3,10 @@ package dev.seedlog.metadata;
 import java.util.List;
 
 /**
- * The topics of the coordinators. A coordinator loads all records of its partition into the heap, and the number of
- * partitions decides its share of the budget. So clients can neither extend nor write these topics, unless an operator
- * has set {@code seedlog.internal.topics.writable}.
+ * The internal topics in which the coordinators store their state. A coordinator loads all records of its partition
+ * into the heap, and the topic's partition count determines each coordinator's portion of the memory budget. Clients
+ * therefore cannot add partitions or produce to these topics, unless an operator has set
+ * {@code seedlog.internal.topics.writable}.
  */
 public final class InternalTopics {
 

@@ -8,14 +8,14 @@ import dev.seedlog.env.event.Subject;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** A committed change of the metadata. {@link ClusterChanges} finds them. */
+/** An event that describes a committed metadata change. {@link ClusterChanges} produces these events. */
 public sealed interface MetadataChange extends LoggedEvent, Event.Summarized {
 
     /**
      * A broker was registered, fenced, unfenced or unregistered, or its directories have changed.
      *
      * @param difference the change, such as {@code fenced}
-     * @param isReturn whether it is a step towards serving: a registration, or the end of its fencing
+     * @param isReturn whether the broker is returning to service, that is, it registered or was unfenced
      */
     record OfBroker(int brokerId, String difference, boolean isReturn) implements MetadataChange {
         @Override
@@ -34,7 +34,7 @@ public sealed interface MetadataChange extends LoggedEvent, Event.Summarized {
         }
     }
 
-    /** A partition has changed its leader, ISR, ELR or replicas. Without {@code was}, it is new. */
+    /** A partition's leader, ISR, ELR or replicas changed. {@code was} is null for a new partition. */
     record OfPartition(TopicPartition partition, @Nullable PartitionImage was, PartitionImage is)
             implements MetadataChange, PartitionEvent {
         @Override

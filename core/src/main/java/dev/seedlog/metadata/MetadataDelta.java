@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import org.pcollections.TreePMap;
 
 /**
- * The difference between two images, with the changed topics, partitions, configurations and brokers. Everything that
- * differs is in these sets; they may contain more.
+ * The difference between two metadata images, as sets of changed topics, partitions, configurations and brokers. The
+ * sets include everything that changed, but may also include unchanged entries.
  */
 public final class MetadataDelta {
 

@@ -2,13 +2,13 @@ package dev.seedlog.metadata;
 
 /**
  * The state of the cluster at an offset of the metadata log. It is immutable; {@link RecordApplier} creates the next
- * one.
+ * image.
  *
  * @param features the finalized features
  * @param cluster the brokers and controllers
  * @param topics the topics
  * @param configs the configurations
- * @param nextProducerId the first producer id that no broker has; -1 if none was allocated yet
+ * @param nextProducerId the first producer id that has not been allocated to a broker; -1 if none was allocated yet
  * @param security quotas, ACLs, credentials and tokens
  * @param storage recorded deletions, and the identity of the object store
  */

@@ -3,8 +3,8 @@ package dev.seedlog.metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of the metadata log is malformed or contradicts the image. The node must stop, because its metadata would
- * differ from the cluster's.
+ * Thrown when a metadata record is malformed or inconsistent with the current metadata image. The node must stop,
+ * because its metadata would otherwise diverge from the rest of the cluster.
  */
 public final class MetadataReplayException extends RuntimeException {
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The supported levels of the feature {@code metadata.version}, which determines the records that the controller may
- * write (KIP-778). The highest is that of Kafka 4.4, the lowest is the first that Kafka 4 supports.
+ * write (KIP-778). The levels range from the oldest level that Kafka 4 supports to the level of Kafka 4.4.
  */
 public enum MetadataVersion {
 
@@ -160,12 +160,12 @@ public enum MetadataVersion {
         return isAtLeast(V4_0_IV1);
     }
 
-    /** Whether a new cluster has streams groups (KIP-1071). */
     /** The level of {@code share.version} in a new cluster. Level 2 has dead-letter queues (KIP-1191). */
     public short defaultShareVersion() {
         return (short) (isAtLeast(V4_4_IV0) ? 2 : isAtLeast(V4_2_IV0) ? 1 : 0);
     }
 
+    /** Whether a new cluster has streams groups (KIP-1071). */
     public boolean hasStreamsGroupsByDefault() {
         return isAtLeast(V4_2_IV1);
     }

@@ -2,7 +2,10 @@ package dev.seedlog.metadata;
 
 import java.util.Locale;
 
-/** The goal that a move serves, the most urgent first. The names are stored in the metadata and sent to clients. */
+/**
+ * Why the balancer reassigns a partition, from most to least urgent. The constant names are stored in the metadata and
+ * sent to clients.
+ */
 public enum MoveReason {
     /** An operator has chosen the replicas. */
     REQUESTED,

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entity of a quota: a user, a client id, an IP address, or a combination.
+ * The entity that a quota applies to: a user, a client id, an IP address, or a combination.
  *
  * @param parts the parts sorted by type; a null name is the default of its type
  */

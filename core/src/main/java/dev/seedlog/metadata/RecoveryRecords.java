@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The records that {@code seedlog recover} appends to a copy of the metadata, which may be older than the brokers'
- * logs. They fence all brokers, make each partition await a comparison of its logs, and apply the {@link EpochJumps}.
+ * Builds the records that {@code seedlog recover} appends to a copy of the metadata, which may be older than the
+ * brokers' logs. The records fence all brokers, leave each partition leaderless until its replicas' logs have been
+ * compared, and apply the {@link EpochJumps}.
  *
- * <p>The records depend on nothing but the copy, because each static voter writes them by itself.
+ * <p>The records must depend only on the metadata copy, because each static voter writes them independently.
  */
 public final class RecoveryRecords {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas of a partition, and its reassignment (KIP-455).
+ * A partition's replicas, including any reassignment in progress (KIP-455).
  *
  * @param replicas the broker ids, preferred leader first; during a reassignment, old and new replicas
  * @param directories the directory of each replica, in the same order

@@ -4,7 +4,7 @@ import dev.seedlog.wire.IntList;
 import java.util.List;
 
 /**
- * The change of a partition's replicas that one of the balancer's moves makes.
+ * A partition's replica list before and after a reassignment by the balancer.
  *
  * @param from the replicas before, preferred leader first
  * @param to the replicas after

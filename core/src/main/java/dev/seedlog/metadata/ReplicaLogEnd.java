@@ -6,14 +6,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The end of a replica's log while its partition has no leader. A broker sends it in a tagged field of a partition in
- * AssignReplicasToDirs, because Kafka has no request for it yet (KIP-966) and ignores the field.
+ * Describes where a replica's log ends, so that the replicas of a leaderless partition can be compared. Kafka has no
+ * request for this purpose yet (KIP-966), so a broker sends the data in a per-partition tagged field of
+ * AssignReplicasToDirs, which Kafka ignores.
  *
  * @param leaderEpoch the partition's leader epoch, in which the log does not change
  * @param lastEpoch the leader epoch of the last record; -1 if there is none
  * @param endOffset the log end offset
  * @param highWatermark the offset below which the replica knows its records to be committed
- * @param uncommittedEpochs the start offsets of the leader epochs whose records all are above that, by epoch
+ * @param uncommittedEpochs the start offsets of the leader epochs that lie entirely above the high watermark, by epoch
  */
 public record ReplicaLogEnd(int leaderEpoch, int lastEpoch, long endOffset, long highWatermark,
         SortedMap<Integer, Long> uncommittedEpochs) {

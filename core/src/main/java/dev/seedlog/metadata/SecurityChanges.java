@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.pcollections.TreePMap;
 
-/** Describes changed ACLs, credentials and delegation tokens for the log. No secret is in the text. */
+/** Reports changes to ACLs, credentials and delegation tokens as log events. The events never contain secrets. */
 final class SecurityChanges {
 
     /** The limit of lines for each kind of object, because one request can change thousands. */

@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The changed ACLs, credentials and delegation tokens of a {@link MetadataDelta}. There are none after a snapshot was
- * loaded.
+ * The ACLs, credentials and delegation tokens that changed in a {@link MetadataDelta}. Changes that result from loading
+ * a snapshot are not included.
  */
 final class SecurityDelta {
 

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Quotas, ACLs, credentials and delegation tokens. The records are kept as written, so that snapshots lose nothing.
+ * The quotas, ACLs, credentials and delegation tokens in a metadata image. The original records are retained, so that
+ * writing a snapshot loses no information.
  *
  * @param quotas the values by key, by entity
  * @param acls the ACLs

@@ -9,7 +9,7 @@ import dev.seedlog.wire.metadata.RemoveUserScramCredentialRecord;
 import dev.seedlog.wire.metadata.UserScramCredentialRecord;
 import org.pcollections.TreePMap;
 
-/** Applies the records about quotas, ACLs, credentials and tokens. */
+/** Applies quota, ACL, credential and delegation token records to a metadata image. */
 final class SecurityRecords {
 
     private SecurityRecords() {

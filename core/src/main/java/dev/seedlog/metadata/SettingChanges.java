@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Describes changed configurations and quotas for the log. Values that may be secret are hidden. */
+/** Reports configuration and quota changes as log events. Values that may be secret are hidden. */
 final class SettingChanges {
 
     private static final String HIDDEN = "[hidden]";

@@ -6,20 +6,21 @@ import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
- * The evidence that a broker needs before it deletes stored records. Kafka's metadata forgets a deletion with its next
- * snapshot; this part of the image remembers it. {@link StorageRecords} has its encoding.
+ * The part of the metadata image that a broker consults before it deletes stored records: which topics were deleted,
+ * when tiered storage was disabled, and which object store belongs to the cluster. Kafka's metadata keeps no trace of a
+ * deletion after the next snapshot, so Seedlog tracks deletions here. {@link StorageRecords} defines the encoding.
  *
  * @param turnOffEpochs see {@link #turnOffEpoch}
  */
 public record StorageImage(TopicTombstones deletedTopics, TreePMap<TopicPartitionId, Integer> turnOffEpochs,
         StoreIdentity store) {
-    /** No deletions and no store. */
+    /** No deletions and no object store. */
     public static final StorageImage EMPTY =
             new StorageImage(TopicTombstones.EMPTY, TreePMap.empty(), StoreIdentity.NONE);
 
     /**
-     * The leader epoch that began when tiering was turned off last; 0 if it never was. That event has deleted the
-     * uploads of all earlier epochs, and no others.
+     * The leader epoch that started when tiered storage was last disabled; 0 if it never was. Disabling deletes the
+     * segments uploaded in all earlier epochs, and no other segments.
      */
     public int turnOffEpoch(Uuid topicId, int partition) {
         return turnOffEpochs.getOrDefault(new TopicPartitionId(topicId, partition), 0);

@@ -5,10 +5,12 @@ import dev.seedlog.wire.metadata.ConfigRecord;
 import java.util.List;
 
 /**
- * Encodes the {@link StorageImage} as settings of broker -1, which no node is and no client can alter. Kafka and
- * earlier releases load such records without acting on them, whereas a new type of record would stop them.
+ * Encodes the {@link StorageImage} as dynamic configuration of the nonexistent broker -1, which clients cannot alter.
+ * Kafka and earlier Seedlog releases load these records without acting on them, whereas an unknown record type would
+ * stop those nodes.
  *
- * <p>Only snapshots have the records of deletions. In the log, they follow from Kafka's own records.
+ * <p>The deletion entries are written only to snapshots. When the log is replayed, they are derived from Kafka's
+ * standard records.
  */
 public final class StorageRecords {
     private static final ConfigResource RESOURCE = ConfigResource.broker(-1);
@@ -26,7 +28,7 @@ public final class StorageRecords {
         return record.resourceType() == RESOURCE.type() && record.resourceName().equals(RESOURCE.name());
     }
 
-    /** The record that replaces the identity of the store. */
+    /** The record that replaces the identity of the object store. */
     public static MetadataRecord of(StoreIdentity store) {
         return setting(STORE, store);
     }

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity and the age of a cluster's object store.
+ * Detects whether an object store belongs to this cluster, and whether the object store or the metadata is outdated.
  *
- * <p>A fixed id would not do: a backup of the store has it too, and so has a clone of the cluster. So the cluster keeps
- * leaving new {@link StoreStamp}s in both the metadata and the store. The two cannot be written at once, hence three
- * steps, after each of which a broker may fail:
+ * <p>A fixed id is not enough, because a backup of the object store or a clone of the cluster would have the same id.
+ * Instead, the cluster repeatedly writes a new fencing token ({@link StoreStamp}) to both the metadata and the object
+ * store. The two writes cannot be atomic, so the update takes three steps, and a broker may fail after any step:
  *
  * <pre>
  *                 written  reserved  in the store
@@ -23,32 +23,36 @@ import org.jspecify.annotations.Nullable;
  * 3. confirm      8        8         7 8
  * </pre>
  *
- * <p>Invariant: the cluster's own store has the written stamp, and none after the reserved one. A store that lacks the
- * former is another one, or an earlier copy. A store with a later stamp shows that the metadata is an earlier copy.
+ * <p>Invariant: the cluster's own object store contains the {@code written} token, and no token later than the
+ * {@code reserved} token. An object store without the {@code written} token is either a different object store or an
+ * older copy. An object store with a later token shows that the metadata is an older copy.
  *
- * @param url the store's location; empty until a stamp is written
+ * @param url the object store's location; empty until a fencing token has been written
  */
 public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved) {
-    /** The identity in a cluster that has not stamped a store yet. */
+    /** The identity of a cluster that has not yet written a fencing token to any object store. */
     public static final StoreIdentity NONE = new StoreIdentity("", StoreStamp.NONE, StoreStamp.NONE);
 
     private static final int MAX_TEXT_LENGTH = 8_192;
 
-    /** The relation of a store to the cluster. */
+    /** The result of comparing an object store's fencing tokens with the cluster metadata. */
     public enum Match {
-        /** It is the cluster's store, and both are up to date. */
+        /** The object store belongs to the cluster, and both it and the metadata are up to date. */
         CURRENT,
-        /** The cluster has stamped no store, and no other cluster has stamped this one. */
+        /** This cluster has not yet written a fencing token, and the object store has no other cluster's token. */
         UNSTAMPED,
-        /** The cluster's store has another URL. */
+        /** The cluster's object store has a different URL. */
         OTHER_URL,
-        /** It lacks the written stamp: it is empty, another store, or an earlier copy. */
+        /** The written token is missing: this is an empty or different object store, or an older copy. */
         STORE_BEHIND,
-        /** It has a stamp that the metadata does not know: a later state of this cluster has written there. */
+        /** The object store has a token that the metadata does not know, written by a later state of this cluster. */
         CLUSTER_BEHIND
     }
 
-    /** Compares the store at a URL, by a listing of its stamps during which this identity has not changed. */
+    /**
+     * Compares this identity with the fencing tokens listed in the object store at a URL. The identity must not have
+     * changed while the tokens were being listed.
+     */
     public Match compare(String storeUrl, Collection<StoreStamp> stamps) {
         if (stamps.stream().anyMatch(stamp -> stamp.epoch() >= reserved.epoch() && !stamp.equals(reserved))) {
             return Match.CLUSTER_BEHIND;
@@ -65,7 +69,7 @@ public record StoreIdentity(String url, StoreStamp written, StoreStamp reserved)
         return new StoreIdentity(url, written, next);
     }
 
-    /** The identity after step 3, if the reserved stamp was put into the store at this URL. */
+    /** The identity after step 3, once the reserved fencing token has been written to the object store at this URL. */
     public StoreIdentity confirm(String storeUrl) {
         return new StoreIdentity(storeUrl, reserved, reserved);
     }

@@ -6,18 +6,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mark that a cluster has left in its object store, as the name of an object. See {@link StoreIdentity}.
+ * A fencing token that a cluster writes to its object store, encoded in an object name. See {@link StoreIdentity}.
  *
- * @param epoch grows with each stamp
- * @param token a random number, which distinguishes the stamps of a cluster from those of its clone
+ * @param epoch increases with each new fencing token
+ * @param token a random number that distinguishes a cluster's fencing tokens from a clone's fencing tokens
  */
 public record StoreStamp(long epoch, long token) implements Comparable<StoreStamp> {
-    /** Stands before the first stamp, and is in no store. */
+    /** Sorts before the first fencing token, and is never written to an object store. */
     public static final StoreStamp NONE = new StoreStamp(0, 0);
 
     private static final Pattern TEXT = Pattern.compile("(\\d{1,15})-([0-9a-f]{16})");
 
-    /** The stamp whose {@link #toString} is this text; null if there is none. */
+    /** Parses the output of {@link #toString}; null if the text is not a valid fencing token. */
     public static @Nullable StoreStamp parse(String text) {
         Matcher parts = TEXT.matcher(text);
         return !parts.matches() ? null

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A topic.
+ * A topic and its partitions in a metadata image.
  *
  * @param name the name
- * @param id the id; a later topic of the same name has another
+ * @param id the topic id; a topic that is recreated with the same name gets a new id
  * @param partitions the partitions by number
  */
 public record TopicImage(String name, Uuid id, TreePMap<Integer, PartitionImage> partitions) {

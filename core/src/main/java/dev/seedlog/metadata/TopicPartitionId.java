@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * A partition with the id of its topic.
+ * Identifies a partition by topic id and partition number.
  *
  * @param topicId the topic id
  * @param partitionId the partition number

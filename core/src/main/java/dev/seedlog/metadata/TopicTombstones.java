@@ -4,8 +4,9 @@ import dev.seedlog.base.Uuid;
 import org.pcollections.TreePMap;
 
 /**
- * The ids of the topics that were deleted last. They distinguish a deleted topic from one that the metadata has lost.
- * The data of a topic whose tombstone was evicted stays, wherever it is left.
+ * The ids of the most recently deleted topics. These tombstones distinguish a topic that was deleted on purpose from a
+ * topic that is missing because metadata was lost. Once a topic's tombstone has been evicted, any remaining data of
+ * that topic is kept rather than deleted.
  *
  * @param bySequence the ids in the order of their deletion
  */

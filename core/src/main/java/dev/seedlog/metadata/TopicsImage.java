@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * All topics.
+ * All topics in a metadata image, indexed by id and by name.
  *
  * @param byId the topics by id
  * @param idByName the ids by name

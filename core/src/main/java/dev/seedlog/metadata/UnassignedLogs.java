@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs on a broker's disks that recovered metadata does not assign to it, although it has their topics. These
- * partitions were reassigned or added after the copy. The broker sends them in a tagged field of its registration,
- * which Kafka ignores.
+ * Lists the logs on a broker's disks that belong to known topics, but are not assigned to the broker after the metadata
+ * was recovered from a copy. These partitions were reassigned or added after the copy was taken. The broker sends the
+ * list in a tagged field of its registration, which Kafka ignores.
  *
  * @param partitions the partitions of the logs
  */

@@ -1,9 +1,10 @@
 /**
- * The metadata of the cluster. {@link dev.seedlog.metadata.MetadataImage} is immutable, and the records of {@code
- * __cluster_metadata} change it. Controllers and brokers use the same classes. The records are those of Kafka 4.4.
+ * The in-memory model of the cluster metadata, used by both controllers and brokers. A
+ * {@link dev.seedlog.metadata.MetadataImage} is immutable; applying a record from {@code __cluster_metadata} produces
+ * the next image. The record formats are the same as in Kafka 4.4.
  *
- * <p>Images share structure, so creating a topic in a cluster of ten thousand allocates a handful of small objects. All
- * maps iterate in the order of their keys, so results are the same on every machine.
+ * <p>Successive images share structure, so creating a topic in a cluster with ten thousand topics allocates only a
+ * handful of small objects. All maps iterate in key order, so results are the same on every host.
  */
 @NullMarked
 package dev.seedlog.metadata;

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The voter sets and kraft.versions in the log's control records, by offset. After a truncation, the earlier ones are
- * in force again. Without such records, the configured static voters are.
+ * Tracks the voter sets and kraft.version values from the log's control records, by offset, so that a truncation can
+ * restore the previous values. If the log has no such records, the statically configured voters apply.
  */
 public final class ControlHistory {
 
@@ -40,7 +40,7 @@ public final class ControlHistory {
         return voters.isEmpty() ? -1 : voters.lastKey();
     }
 
-    /** The voter set in force just before {@code offset}. */
+    /** The voter set in effect just before {@code offset}. */
     public VoterSet votersBefore(long offset) {
         Map.Entry<Long, VoterSet> entry = voters.lowerEntry(offset);
         return entry == null ? staticVoters : entry.getValue();

@@ -1,14 +1,14 @@
 package dev.seedlog.raft;
 
 /**
- * A control record that changes the voter set or the kraft.version. It is in force as soon as it is in the log,
- * committed or not, until it is truncated (Raft, section 4.1; KIP-853).
+ * A control record that changes the voter set or the kraft.version. The record takes effect as soon as it is appended,
+ * even if it is uncommitted, and is undone if it is truncated (Raft, section 4.1; KIP-853).
  */
 public sealed interface ControlRecord {
 
     long offset();
 
-    /** The same record at another offset. Those of a snapshot are in force from its last offset on. */
+    /** The same record at another offset. A snapshot's control records take effect at the snapshot's last offset. */
     ControlRecord at(long otherOffset);
 
     /** A VotersRecord. */

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The effects of a step. A reply waits here until the quorum state that it contains is durable, perhaps for several
- * steps. All other effects are returned by their step.
+ * Collects the effects that a step of the Raft kernel produces. A reply is held back, possibly for several steps, until
+ * the quorum state that it reports is durable. Every other effect is returned by the step that produced it.
  */
 final class EffectQueue {
 

@@ -4,12 +4,13 @@ import dev.seedlog.raft.Fencing.Outcome;
 import dev.seedlog.wire.ErrorCode;
 
 /**
- * Elections: granting votes, and requesting them as a candidate (Raft, section 5.2; pre-vote: Raft dissertation,
- * section 9.6, and KIP-996).
+ * Implements Raft elections: grants votes, and requests votes as a candidate (Raft, section 5.2; pre-vote: Raft
+ * dissertation, section 9.6, and KIP-996).
  *
- * <p>A voter under repair abstains where it would otherwise grant its vote. Only a former sole voter counts
- * abstentions, and only if every voter grants or abstains. It has all committed records, and the added voters cannot
- * vote before they have fetched these from a leader.
+ * <p>A voter that is under repair, meaning that it may have lost acknowledged records, abstains where it would
+ * otherwise grant its vote. Abstentions count only for a candidate that used to be the sole voter, and only if every
+ * voter either grants its vote or abstains. This exception is safe because the former sole voter has all committed
+ * records. It is needed because the newly added voters cannot vote until they have fetched those records from a leader.
  */
 final class Elections {
 

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of a replica by listener name. The driver uses the one of its controller listener; the kernel only
- * stores them.
+ * A replica's addresses, by listener name. The Raft kernel only stores them; the driver connects to the address that
+ * matches its controller listener.
  */
 public record Endpoints(List<Endpoint> all) {
 

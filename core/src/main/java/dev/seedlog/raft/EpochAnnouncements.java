@@ -65,7 +65,7 @@ final class EpochAnnouncements {
         state.out.add(new RaftEffect.Reply(requestId, new RaftResponse.Rejected(ErrorCode.INCONSISTENT_CLUSTER_ID)));
     }
 
-    /** The election delay of each successor: none for the first, and twice as long for each further one. */
+    /** The election delay of each successor: none for the first, and twice as long for each subsequent successor. */
     private long successionBackoff(List<ReplicaKey> successors) {
         int position = 0;
         while (position < successors.size() && !isLocal(successors.get(position))) {

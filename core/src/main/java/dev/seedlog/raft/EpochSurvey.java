@@ -4,15 +4,17 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.TreeSet;
 
 /**
- * Finds out whether a voter without any durable state is new, or has lost its disk.
+ * Determines whether a voter with no durable state belongs to a new cluster or has lost its disk.
  *
- * <p>The voter asks all other voters for their epochs. A majority would not do: only the candidate may remember an
- * election in which this voter took part. If no replica has ever left epoch 0, the cluster is new and the voter may
- * vote. Otherwise it continues in the highest epoch, and stays under repair until it has the log of a leader of that
- * epoch or a later one. So it never votes twice in an epoch, nor for a candidate that lacks committed records.
+ * <p>The voter asks all other voters for their epochs. Asking a majority is not enough, because the candidate may be
+ * the only node that remembers an election in which this voter took part. If no replica has ever left epoch 0, the
+ * cluster is new and the voter may vote. Otherwise the voter adopts the highest reported epoch, and stays under repair
+ * (does not vote) until it has replicated the log of a leader of that epoch or a later epoch. As a result, it never
+ * votes twice in an epoch, and never votes for a candidate that is missing committed records.
  *
- * <p>Before it finds the cluster new, the voter listens until observers have had time to give up a lost request and to
- * fetch again. Their epochs and this node's partitions are the only evidence if all voters have lost their metadata.
+ * <p>Before concluding that the cluster is new, the voter waits long enough for observers to time out a lost request
+ * and fetch again. If all voters have lost their metadata, the observers' epochs and the partitions stored on this node
+ * are the only evidence that the cluster already existed.
  *
  * <p>The voter stays in epoch 0 until the survey ends, so a restart repeats the survey.
  */

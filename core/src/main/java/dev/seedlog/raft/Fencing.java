@@ -3,7 +3,10 @@ package dev.seedlog.raft;
 import dev.seedlog.wire.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Validates requests, and applies the leader and epoch in responses. */
+/**
+ * Checks the cluster id, epoch and addressee of incoming Raft requests, and updates this replica's epoch and leader
+ * from the values that responses carry.
+ */
 final class Fencing {
 
     /** The result of validating a response. */

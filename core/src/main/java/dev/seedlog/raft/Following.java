@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The behaviour of a replica that is not the leader: it fetches from the leader, or searches for it.
+ * Implements the follower side of Raft replication: fetches from the leader, or discovers the leader if it is unknown.
  *
- * <p>A fetch acknowledges all records before its offset. So it is only sent when the whole log is durable, including
- * truncations.
+ * <p>A fetch acknowledges all records before its offset, so a replica sends a fetch only when its entire log, including
+ * any truncation, is durable.
  */
 final class Following {
 

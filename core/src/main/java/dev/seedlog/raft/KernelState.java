@@ -4,7 +4,7 @@ import dev.seedlog.base.Invariant;
 import dev.seedlog.env.RandomSource;
 import java.util.List;
 
-/** The state that all parts of the kernel share. Only {@link RoleChanges} sets the role. */
+/** The state that all parts of the Raft kernel share. Only {@link RoleChanges} sets the role. */
 final class KernelState {
 
     final RaftIdentity identity;
@@ -30,7 +30,7 @@ final class KernelState {
     long highWatermark = -1;
     /** Whether the high watermark has reached everything that was committed when this replica started. */
     boolean caughtUp;
-    /** Whether the log may lack records that this replica has acknowledged. It then acts as an observer. */
+    /** Whether the log may be missing records that this replica acknowledged. The replica then acts as an observer. */
     boolean underRepair;
     boolean shuttingDown;
     boolean stopped;
@@ -122,7 +122,7 @@ final class KernelState {
 
     /** A random time between one and two election timeouts from now (Raft, section 5.2). */
     long newElectionDeadline() {
-        // The timeout is drawn between controller.quorum.election.timeout.ms and twice that.
+        // The timeout is a random value between controller.quorum.election.timeout.ms and twice that.
         long timeoutMs = Math.max(1, timeouts.electionNanos() / 1_000_000L);
         int bound = (int) Math.min(timeoutMs, Integer.MAX_VALUE);
         return now + timeouts.electionNanos() + random.nextInt(bound) * 1_000_000L;

@@ -6,16 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The behaviour of a leader: it appends records, serves fetches, advances the high watermark, and resigns without a
- * majority. The package's page explains the rules.
+ * Implements the Raft leader: appends records, serves fetches, advances the high watermark, and resigns when it loses
+ * contact with a majority. The package documentation explains the rules.
  *
- * <p>A valid fetch gets the first of these that applies:
+ * <p>The leader handles a valid fetch according to the first case that applies:
  *
  * <ol>
- * <li>the id of a snapshot, if the log no longer has its offset;
- * <li>the end of the shared epoch, if the follower's log diverges. Its offset then acknowledges nothing;
- * <li>records or a newer high watermark, after its offset was counted towards the high watermark;
- * <li>no response yet: it waits for either of them, or for its deadline.
+ *   <li>If the log no longer contains the fetch offset, the leader returns a snapshot id.
+ *   <li>If the follower's log diverges, the leader returns the end offset of the last common epoch. The fetch offset
+ *       does not count as an acknowledgement.
+ *   <li>Otherwise the fetch offset counts towards the high watermark. If there are new records or a newer high
+ *       watermark, the leader returns them.
+ *   <li>If there is nothing new, the fetch waits for records, a newer high watermark, or its deadline.
  * </ol>
  */
 final class Leading {

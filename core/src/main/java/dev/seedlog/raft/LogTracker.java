@@ -3,11 +3,12 @@ package dev.seedlog.raft;
 import dev.seedlog.base.Invariant;
 
 /**
- * The state of the log after all effects so far: its end, its durable end, and the pending operations.
+ * Tracks the state that the log will have once the driver has executed all effects issued so far: the end offset, the
+ * flushed end offset, and the pending operations.
  *
- * <p>Each truncation and each installed snapshot starts a generation. The result of a flush from an earlier generation
- * is ignored, because its bytes may be gone. One flush is in flight at a time; the next one covers all appends in the
- * meantime.
+ * <p>Each truncation and each snapshot installation starts a new generation. A flush result from an earlier generation
+ * is ignored, because the flushed bytes may since have been removed. Only one flush is in flight at a time; the next
+ * flush covers everything appended in the meantime.
  */
 final class LogTracker {
 

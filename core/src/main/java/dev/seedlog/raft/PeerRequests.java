@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests in flight, at most one for each peer, with their timeouts and backoffs. A change of role removes all, so
- * each response belongs to a request of the current role.
+ * Tracks the in-flight Raft requests, at most one per peer, with their timeouts and retry backoffs. A role change
+ * discards all in-flight requests, so every accepted response belongs to a request sent in the current role.
  */
 final class PeerRequests {
 
@@ -23,7 +23,7 @@ final class PeerRequests {
         private int doublings;
     }
 
-    /** A request with a response. */
+    /** A request whose response has arrived. */
     record Responded(int peerId, RaftRequest request) {
     }
 
@@ -43,7 +43,7 @@ final class PeerRequests {
         return peer == null || peer.readyAtNanos <= now;
     }
 
-    /** The time of the next request to a peer; {@code now} or earlier if it can be sent at once. */
+    /** The time of the next request to a peer; {@code now} or earlier if it can be sent immediately. */
     long readyAt(int peerId, long now) {
         Peer peer = peers.get(peerId);
         return peer == null ? now : peer.readyAtNanos;

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Encodes and decodes the file {@code quorum-state} in Kafka's format: one line of JSON with the fields of
  * QuorumStateData and {@code data_version}. Version 0 is for kraft.version 0 and has the voters' ids. Version 1 is for
- * kraft.version 1 and has the directory id of the vote (KIP-853).
+ * kraft.version 1 and has the directory id of the candidate that received the vote (KIP-853).
  *
  * <p>To replace the file, write {@link #TEMPORARY_NAME}, flush it, rename it to {@link #NAME}, and flush the directory.
  */

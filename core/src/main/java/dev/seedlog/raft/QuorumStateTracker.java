@@ -1,10 +1,10 @@
 package dev.seedlog.raft;
 
 /**
- * The current quorum state, and which part of it is durable.
+ * Holds the current quorum state (epoch, leader and vote), and tracks which changes are durable.
  *
- * <p>A new epoch, a vote, and this replica's own leadership must be durable before they take effect. The id of another
- * leader is written as well, but nothing waits for it.
+ * <p>A new epoch, a vote, and this replica's own leadership must be durable before they take effect. When another
+ * replica is the leader, its id is persisted too, but nothing waits for that write.
  */
 final class QuorumStateTracker {
 

@@ -3,14 +3,14 @@ package dev.seedlog.raft;
 import dev.seedlog.wire.ErrorCode;
 
 /**
- * An operation for the driver. Effects are executed in the order of the list and before the next step. The result of an
- * asynchronous one is reported as an input.
+ * An operation that the Raft kernel asks its driver to perform. The driver executes a step's effects in order, before
+ * the next step, and reports the result of each asynchronous effect back to the kernel as an input.
  */
 public sealed interface RaftEffect {
 
     /**
-     * Writes quorum-state durably, then reports {@link RaftInput.QuorumStatePersisted}. If there are several, it is
-     * enough to write the latest.
+     * Writes quorum-state durably, then reports {@link RaftInput.QuorumStatePersisted}. If several writes are pending,
+     * only the latest state needs to be written.
      *
      * @param wasSoleVoter whether the file keeps naming this replica as the only voter, see {@link RaftInput.Start}
      */
@@ -28,8 +28,8 @@ public sealed interface RaftEffect {
     }
 
     /**
-     * Replies to a fetch with batches from {@code fromOffset}: at least one batch, otherwise at most {@code maxBytes}.
-     * Batches at and after {@code toOffset} may be included.
+     * Replies to a fetch with batches from {@code fromOffset}. The reply is limited to {@code maxBytes}, but always
+     * contains at least one batch. Batches at and after {@code toOffset} may be included.
      */
     record ReplyWithRecords(long requestId, RaftResponse.Fetch header, long fromOffset, long toOffset, int maxBytes)
             implements RaftEffect {
@@ -59,7 +59,7 @@ public sealed interface RaftEffect {
         static final int SAME_VERSION = 0;
     }
 
-    /** Rejects an append of the state machine: this replica is not the leader of the epoch, or is shutting down. */
+    /** Rejects the state machine's append, because this replica is not the leader of the epoch or is shutting down. */
     record RejectAppend(long handle, ErrorCode error) implements RaftEffect {
     }
 
@@ -75,7 +75,7 @@ public sealed interface RaftEffect {
     record TruncateLog(long generation, long endOffset) implements RaftEffect {
     }
 
-    /** Creates the file for a snapshot from the leader. An incomplete one of the same id is emptied. */
+    /** Creates the file for a snapshot fetched from the leader. An incomplete file with the same id is emptied. */
     record BeginSnapshot(SnapshotId id) implements RaftEffect {
     }
 
@@ -114,7 +114,7 @@ public sealed interface RaftEffect {
     record RoleChanged(RaftRole role, int epoch, int leaderId, long epochStartOffset) implements RaftEffect {
     }
 
-    /** The log has everything that this replica may have acknowledged before it was damaged. */
+    /** Reports that the log again has every record that this replica may have acknowledged before it lost data. */
     record RepairCompleted() implements RaftEffect {
     }
 

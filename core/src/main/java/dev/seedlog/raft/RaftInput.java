@@ -9,15 +9,15 @@ public sealed interface RaftInput {
      * The first input.
      *
      * @param committedOffset the log is known to be committed below this offset
-     * @param underRepair whether the log has lost records that this replica may have acknowledged. It then neither
-     *     votes nor starts elections until {@link RaftEffect.RepairCompleted}
-     * @param hasPartitions whether the node has other logs, which proves that its cluster is not new
+     * @param underRepair whether the log has lost records that this replica may have acknowledged. The replica then
+     *     neither votes nor starts elections until {@link RaftEffect.RepairCompleted}
+     * @param hasPartitions whether the node stores partition logs, which proves that its cluster is not new
      * @param wasSoleVoter whether the durable state names this replica as the only voter, although there are more now
      */
     record Start(long committedOffset, boolean underRepair, boolean hasPartitions, boolean wasSoleVoter)
             implements RaftInput {
 
-        /** The start with a whole log, of which only the snapshot is known to be committed. */
+        /** Starts with an intact log, in which only the snapshot is known to be committed. */
         public Start() {
             this(0, false, false, false);
         }
@@ -43,23 +43,23 @@ public sealed interface RaftInput {
     record ResponseReceived(long correlationId, RaftResponse response) implements RaftInput {
     }
 
-    /** A request without a response: the connection failed, or the request timed out. */
+    /** A request got no response, because the connection failed or the request timed out. */
     record RequestFailed(long correlationId) implements RaftInput {
     }
 
     /**
-     * A peer's process seems to be dead: its connection was reset and its address refuses new ones. Reported for each
-     * refused attempt. The conclusion may be wrong, for example because of a firewall, so it may only lead to an
-     * election.
+     * A peer's process appears to be dead: its connection was reset and new connections are refused. Reported for each
+     * refused connection attempt. The conclusion may be wrong, for example because of a firewall, so the kernel must
+     * not use this input for anything other than triggering an election.
      */
     record PeerRefuses(int peerId) implements RaftInput {
     }
 
     /**
-     * The state machine appends records as one batch, in the epoch that it believes to lead.
+     * The state machine asks to append one batch of records, in the epoch in which it believes it is the leader.
      *
-     * @param handle an id chosen by the state machine; {@link RaftEffect.AppendRecords} or {@link
-     *     RaftEffect.RejectAppend} refers to it
+     * @param handle an id chosen by the state machine; {@link RaftEffect.AppendRecords} or
+     *     {@link RaftEffect.RejectAppend} refers to it
      */
     record ClientAppend(long handle, int epoch, int recordCount, RecordsPayload payload) implements RaftInput {
     }

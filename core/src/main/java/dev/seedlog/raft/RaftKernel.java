@@ -8,29 +8,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica of the metadata log: KRaft as a state machine without I/O.
+ * Implements KRaft for one replica of the metadata log, as a state machine that performs no I/O. A driver passes inputs
+ * to the kernel, one per step, and executes the effects that each step returns.
  *
- * <p>The contract with its driver:
+ * <p>The contract with the driver:
+ *
  * <ul>
- * <li>The first input is {@link RaftInput.Start}. Time never decreases between steps.
- * <li>The effects of a step are executed in order, before the next step. After that, {@link RaftLogView} shows their
- *     writes. If a write fails, the log directory goes offline and the kernel is dropped.
- * <li>{@link RaftEffect.FlushLog}, {@link RaftEffect.PersistQuorumState}, {@link RaftEffect.TruncateLog} and
- *     {@link RaftEffect.InstallSnapshot} are started in order, and reported as inputs when they are durable. If one
- *     fails, the kernel is dropped as well.
- * <li>Each request gets one reply, unless its connection was closed. Each sent request gets one response or failure. A
- *     response never reaches a restarted replica.
- * <li>After each step the timer is set to the returned deadline. If that has passed, the timer runs in the same turn,
- *     after all other input. Only {@link RaftInput.TimerFired} causes timeouts. So a node that was paused processes
- *     the queued messages before it considers its leader dead.
+ *   <li>The first input is {@link RaftInput.Start}. Time never decreases between steps.
+ *   <li>The effects of a step are executed in order, before the next step. After that, {@link RaftLogView} shows their
+ *       writes. If a write fails, the log directory goes offline and the kernel is discarded.
+ *   <li>{@link RaftEffect.FlushLog}, {@link RaftEffect.PersistQuorumState}, {@link RaftEffect.TruncateLog} and
+ *       {@link RaftEffect.InstallSnapshot} are started in order, and reported as inputs when they are durable. If any
+ *       of them fails, the kernel is discarded as well.
+ *   <li>Each received request gets one reply, unless its connection was closed. Each sent request gets one response or
+ *       failure. A response never reaches a restarted replica.
+ *   <li>After each step the timer is set to the returned deadline. If the deadline has already passed, the timer runs
+ *       in the same event loop iteration, after all other input. Only {@link RaftInput.TimerFired} causes timeouts, so
+ *       a node that was paused processes the queued messages before it considers its leader dead.
  * </ul>
  *
- * <p>The order of durable writes:
+ * <p>The kernel waits for durability at these points:
+ *
  * <ul>
- * <li>epoch and vote, before a message contains the epoch, and before the replica's own vote counts;
- * <li>the won election, before the first record of the epoch is appended;
- * <li>the log, before its records count towards the high watermark or a fetch acknowledges them;
- * <li>a truncation, before new records are appended.
+ *   <li>the epoch and the vote are durable before a message contains the epoch, and before the replica's own vote
+ *       counts;
+ *   <li>an election win is durable before the first record of the epoch is appended;
+ *   <li>records are durable before they count towards the high watermark or a fetch acknowledges them;
+ *   <li>a truncation is durable before new records are appended.
  * </ul>
  */
 public final class RaftKernel {
@@ -45,7 +49,8 @@ public final class RaftKernel {
      * @param timeouts the timeouts
      * @param log the recovered log
      * @param controls the static voters, and the control records in the snapshot and the log
-     * @param bootstrapServers {@code controller.quorum.bootstrap.servers}, to find the leader and moved voters
+     * @param bootstrapServers {@code controller.quorum.bootstrap.servers}, to find the leader and voters whose
+     *     addresses have changed
      */
     public record Setup(RaftIdentity identity, RaftTimeouts timeouts, RaftLogView log, ControlHistory controls,
             List<Endpoints> bootstrapServers) {
@@ -92,7 +97,7 @@ public final class RaftKernel {
     /**
      * Processes an input.
      *
-     * @param nowNanos the monotonic clock at the start of the driver's turn
+     * @param nowNanos the monotonic clock at the start of the driver's event loop iteration
      */
     public RaftOutput step(RaftInput input, long nowNanos) {
         state.now = Math.max(nowNanos, state.now);
@@ -135,7 +140,7 @@ public final class RaftKernel {
         return state.caughtUp;
     }
 
-    /** Whether the log may lack records that this replica has acknowledged, so that it takes no part in elections. */
+    /** Whether this replica stays out of elections because its log may be missing records that it acknowledged. */
     public boolean isUnderRepair() {
         return state.underRepair;
     }

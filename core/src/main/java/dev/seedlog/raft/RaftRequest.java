@@ -41,7 +41,7 @@ public sealed interface RaftRequest {
     }
 
     /**
-     * Fetch (1): requests records from {@code fetchOffset} on, and acknowledges that all before it are durable.
+     * Fetch (1): requests records from {@code fetchOffset} on, and acknowledges that all earlier records are durable.
      *
      * @param replica the sender; id -1 for a sender that is not a replica
      * @param lastFetchedEpoch the epoch of the record before {@code fetchOffset}; 0 if there is none

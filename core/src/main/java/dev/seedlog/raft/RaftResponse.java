@@ -12,7 +12,7 @@ public sealed interface RaftResponse {
     /** The error of the request or the partition. */
     ErrorCode error();
 
-    /** An error for the whole request, without partition data. */
+    /** A top-level error response, without partition data. */
     record Rejected(ErrorCode error) implements RaftResponse {
     }
 
@@ -41,8 +41,8 @@ public sealed interface RaftResponse {
     }
 
     /**
-     * The response to {@link RaftRequest.Fetch}: records, the end of what the logs share, or the snapshot to fetch
-     * first.
+     * The response to {@link RaftRequest.Fetch}. It contains records, the point at which the logs diverge, or the id of
+     * a snapshot to fetch first.
      *
      * @param highWatermark the leader's high watermark, or -1
      * @param divergingEpoch the end of the largest epoch that both logs may have; {@link OffsetAndEpoch#NONE} if the

@@ -1,6 +1,6 @@
 package dev.seedlog.raft;
 
-/** Opaque bytes for the kernel: record batches or a part of a snapshot. */
+/** Record batches or a snapshot chunk, which the Raft kernel passes along without reading. */
 public interface RecordsPayload {
 
     int sizeBytes();

@@ -3,8 +3,8 @@ package dev.seedlog.raft;
 import dev.seedlog.base.Uuid;
 
 /**
- * A replica and its metadata directory (KIP-853). A node with a new disk has another key, so that votes and
- * acknowledgements of the old disk do not count for it.
+ * Identifies a replica by its node id and its metadata directory (KIP-853). A node with a new disk gets a different
+ * key, so that votes and acknowledgements made with the old disk are not attributed to the new replica.
  *
  * @param id the node id, or -1
  * @param directoryId the id of the metadata directory; {@link Uuid#ZERO} if unknown

@@ -1,6 +1,6 @@
 package dev.seedlog.raft;
 
-/** The progress of a replica in its leader's view. */
+/** A replica's replication progress, as tracked by the leader. */
 final class ReplicaProgress {
 
     final ReplicaKey key;

@@ -5,7 +5,7 @@ import dev.seedlog.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Changes the role, and cleans up the state of the old one. */
+/** Performs Raft role transitions, and cleans up the state of the previous role. */
 final class RoleChanges {
 
     private final KernelState state;
@@ -41,7 +41,7 @@ final class RoleChanges {
         }
     }
 
-    /** Changes to a higher epoch, or gives up the search for the leader of this one. */
+    /** Changes to a higher epoch, or stops searching for the leader of the current epoch. */
     void toUnattached(int epoch, int leaderId, long electionDeadline) {
         QuorumState old = state.quorum.state();
         ReplicaKey voted = epoch == old.epoch() ? old.voted() : ReplicaKey.NONE;

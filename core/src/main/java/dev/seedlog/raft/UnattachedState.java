@@ -1,6 +1,6 @@
 package dev.seedlog.raft;
 
-/** The state of a replica without a leader, until the election timeout. */
+/** The state of a replica that has no leader to fetch from and is waiting for its election timeout. */
 final class UnattachedState implements RoleState {
 
     long electionDeadline;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter at the leader (KIP-853). One voter changes at a time, so
- * that every majority of the old set overlaps with every majority of the new one (Raft, section 4.1). The new set is in
- * force as soon as it is in the log. The response waits until it is committed.
+ * that every majority of the old set overlaps with every majority of the new set (Raft, section 4.1). The new set takes
+ * effect as soon as it is appended to the log. The response waits until the change is committed.
  *
  * <p>A change requires that a record of the leader's own epoch is committed, and that no other change is pending.
  * Otherwise two leaders could remove different voters from the same set, and both find a majority.

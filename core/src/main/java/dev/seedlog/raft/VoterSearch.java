@@ -5,16 +5,18 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Searches the bootstrap servers for dynamic voters that are no longer at their addresses in the log.
+ * Uses the bootstrap servers to find dynamic voters whose addresses no longer match the voter set in the log.
  *
- * <p>A voter corrects its address with UpdateRaftVoter, which needs a leader (KIP-853). After a majority has moved,
- * none can be elected at the old addresses. So a prospective candidate that has waited for half an election timeout
- * also sends its pre-votes to the bootstrap servers, each time for another silent voter. A request names the voter's id
- * and directory, and any other replica rejects it. So a response without an error identifies the voter, and is its
- * pre-vote. A rejection is useful too, because it names the leader.
+ * <p>A voter normally updates its address with UpdateRaftVoter, which requires a leader (KIP-853). If a majority of
+ * voters have changed address, however, no leader can be elected using the old addresses. After waiting for half an
+ * election timeout, a prospective candidate therefore also sends pre-vote requests to the bootstrap servers, addressing
+ * each attempt to a different unresponsive voter. The request contains the voter's node id and directory id, and any
+ * other replica rejects it. A response without an error thus locates the voter, and also serves as that voter's
+ * pre-vote response. A rejection is useful too, because it names the leader.
  *
- * <p>A found address is used until the next pre-vote, or until the log has another one for that voter. It may be wrong
- * by then. That is safe, because each vote is checked in the same way.
+ * <p>A discovered address is used until the next pre-vote round, or until the log records a new address for that voter.
+ * The address may become stale before then. This is safe, because the receiver of every vote request checks the node id
+ * and directory id in the same way.
  */
 final class VoterSearch {
 
@@ -38,7 +40,7 @@ final class VoterSearch {
         return -2 - serverIndex;
     }
 
-    /** Forgets the found addresses, because a pre-vote begins. */
+    /** Clears the discovered addresses at the start of a pre-vote round. */
     void restart() {
         found.clear();
         startNanos = state.now + state.timeouts.electionNanos() / 2;

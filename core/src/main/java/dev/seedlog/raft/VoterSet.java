@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The voters, sorted by id, with at most one for each id. */
+/** A set of voters with unique node ids, sorted by id. */
 public record VoterSet(List<Voter> voters) {
 
     /** No voters: an observer's set before it has read the log. */

@@ -1,7 +1,8 @@
 package dev.seedlog.record;
 
 /**
- * The records of a batch are malformed. The exception has no stack trace, because a client can cause it at any rate.
+ * Thrown when the records in a batch are malformed or exceed a size or memory limit. The exception omits the stack
+ * trace, because a client can trigger it arbitrarily often.
  */
 public final class BadBatchException extends RuntimeException {
 

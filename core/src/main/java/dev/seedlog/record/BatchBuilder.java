@@ -182,7 +182,7 @@ public final class BatchBuilder {
     }
 
     /**
-     * Begins a copy of the record that {@link RecordReader#nextToCopy()} has advanced to; {@link #copyPiece} continues
+     * Starts to copy the record that {@link RecordReader#nextToCopy()} has advanced to; {@link #copyPiece} continues
      * it. Copies are compressed while they are appended, so no other builder may use the codecs before this batch is
      * built.
      *

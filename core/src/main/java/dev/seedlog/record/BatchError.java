@@ -7,7 +7,7 @@ public enum BatchError {
 
     /** Valid. */
     NONE(ErrorCode.NONE),
-    /** A wrong checksum or length: the batch was damaged on the way. The producer may retry. */
+    /** A wrong checksum or length: the batch was corrupted in transit. The producer may retry. */
     CORRUPT(ErrorCode.CORRUPT_MESSAGE),
     /** Larger than allowed, compressed or decompressed. */
     TOO_LARGE(ErrorCode.MESSAGE_TOO_LARGE),
@@ -33,7 +33,7 @@ public enum BatchError {
         return errorCode;
     }
 
-    /** Whether the batch may be valid, and only the node lacks memory. */
+    /** Whether the batch was rejected only because the node has too little memory, and so may be valid. */
     public boolean isOfMemory() {
         return this == EXCEEDS_HEAP || this == MEMORY_SHORT;
     }

@@ -6,8 +6,8 @@ import dev.seedlog.base.BufferSlice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites a valid batch with another compression type or with consecutive offsets. Everything else stays: producer,
- * sequence numbers, transaction, timestamps.
+ * Rewrites a valid batch with another compression type or with consecutive offsets. The producer id and epoch, sequence
+ * numbers, transactional flag and timestamps are preserved.
  */
 public final class BatchRewriter {
 
@@ -33,7 +33,10 @@ public final class BatchRewriter {
         return requireNonNull(advance(Long.MAX_VALUE));
     }
 
-    /** Begins to {@link #rewrite} a batch. It must not change, nor the codecs be used, until it is complete. */
+    /**
+     * Starts an incremental {@link #rewrite}. Until it completes, the batch must not change and no other code may use
+     * the codecs.
+     */
     public void begin(RecordBatch batch, Compression target, int maxBatchBytes) {
         builder.begin(batch.baseOffset(), target)
                 .maxSize(maxBatchBytes)

@@ -7,13 +7,18 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates produced batches with the rules of a Kafka broker.
+ * Validates produced batches using the same rules as a Kafka broker. The checks run in this order:
  *
- * <p>It checks, in this order: there is exactly one batch, of magic 2 (Produce 3 and later reject older formats with
- * INVALID_RECORD), with a known compression type and base offset 0; its size; its checksum; its counts; it is no
- * control batch; an idempotent batch has a sequence number; then each record.
+ * <ol>
+ *   <li>there is exactly one batch, with magic 2, a known compression type and base offset 0 (Produce version 3 and
+ *       later reject older formats with INVALID_RECORD);
+ *   <li>the batch's size, checksum and counts are valid;
+ *   <li>the batch is not a control batch;
+ *   <li>an idempotent batch has a sequence number;
+ *   <li>each record is valid.
+ * </ol>
  *
- * <p>Records are decompressed in pieces, without an allocation per record.
+ * <p>Records are decompressed incrementally, without allocating memory per record.
  */
 public final class BatchValidator {
 
@@ -55,7 +60,10 @@ public final class BatchValidator {
         return requireNonNull(advance(Long.MAX_VALUE));
     }
 
-    /** Begins to {@link #validate} a batch. It must not change, nor the codecs be used, until there is a result. */
+    /**
+     * Starts to {@link #validate} a batch incrementally. Until there is a result, the batch must not change and no
+     * other code may use the codecs.
+     */
     public void begin(DirectBuffer buffer, int offset, int lengthBytes, ValidationRules batchRules,
             short produceVersion, long batchNowMs) {
         validation.begin();
@@ -104,7 +112,7 @@ public final class BatchValidator {
     /** Moves the cursor to the batch, which must be the only one. */
     private boolean loneBatch(DirectBuffer buffer, int offset, int lengthBytes, short produceVersion) {
         int magic = magicOf(buffer, offset, lengthBytes);
-        // A magic that no format has is damage, which the cursor reports.
+        // An unknown magic value indicates corruption, which the cursor reports.
         if (magic >= 0 && magic < RecordBatch.MAGIC) {
             return reject(BatchError.INVALID, "a batch of magic " + magic + ", but only magic 2 is accepted");
         }

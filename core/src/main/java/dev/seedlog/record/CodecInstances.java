@@ -3,7 +3,7 @@ package dev.seedlog.record;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.xxhash.XXHashFactory;
 
-/** Selects the implementations of codecs. Libraries are loaded when a codec is first used. */
+/** Selects the compression codec implementations. A codec's library is loaded when the codec is first used. */
 public final class CodecInstances {
 
     private final boolean pureJava;
@@ -12,12 +12,12 @@ public final class CodecInstances {
         this.pureJava = pureJava;
     }
 
-    /** Implementations that return the same bytes on every machine, for simulated runs. */
+    /** Implementations that return the same bytes on every host, for simulated runs. */
     public static CodecInstances pureJava() {
         return new CodecInstances(true);
     }
 
-    /** The fastest implementations on this machine. */
+    /** The fastest implementations on this host. */
     public static CodecInstances fastest() {
         return new CodecInstances(false);
     }

@@ -5,8 +5,9 @@ import dev.seedlog.env.Shards;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory for the batch that a set of {@link Codecs} works on. Three things have no small bound: a copy of
- * the batch, a block of snappy, and the result of a rewrite. Beyond the set's own share they take a {@link HeapLoan}.
+ * Limits the memory that a set of {@link Codecs} uses for its current batch. Three allocations can be very large: a
+ * copy of the batch, a Snappy block, and the output of a rewrite. When such an allocation exceeds the codecs' own
+ * allowance, it needs a reservation of node-wide memory ({@link HeapLoan}).
  */
 public final class CodecMemory {
     /** A growing buffer is larger than its content, and is copied. */
@@ -23,8 +24,8 @@ public final class CodecMemory {
     /**
      * Starts without a batch.
      *
-     * @param ownBytes the size up to which nothing is borrowed; a rewritten batch may have twice as much
-     * @param lender null if larger batches are rejected
+     * @param ownBytes the size up to which no reservation is needed; a rewritten batch may have twice as much
+     * @param lender the source of reservations; null if larger batches are rejected
      */
     public CodecMemory(int ownBytes, @Nullable Shards lender) {
         this.ownBytes = ownBytes;
@@ -51,7 +52,7 @@ public final class CodecMemory {
         return true;
     }
 
-    /** Whether the current batch has a loan. */
+    /** Whether the current batch holds a reservation of node-wide memory. */
     public boolean isBorrowing() {
         return loan != null && loan.bytes() > 0;
     }
@@ -60,7 +61,7 @@ public final class CodecMemory {
         batchBytes = batch.sizeBytes();
     }
 
-    /** Makes room for a decompressed block, or throws a {@link BadBatchException}. */
+    /** Reserves memory for a decompressed block, or throws a {@link BadBatchException}. */
     void requireBlock(int sizeBytes) {
         if (sizeBytes > ownBytes) {
             blockBytes = Math.max(blockBytes, sizeBytes);
@@ -68,7 +69,7 @@ public final class CodecMemory {
         }
     }
 
-    /** Makes room for the result of a rewrite so far, or throws a {@link BadBatchException}. */
+    /** Reserves memory for the result of a rewrite so far, or throws a {@link BadBatchException}. */
     void requireRewritten(int sizeBytes) {
         if (sizeBytes > 2L * ownBytes) {
             rewrittenBytes = Math.max(rewrittenBytes, sizeBytes);
@@ -78,7 +79,7 @@ public final class CodecMemory {
 
     private void borrow() {
         long neededBytes = blockBytes + REWRITE_FACTOR * rewrittenBytes;
-        // The batch itself may be a loan of its request.
+        // The request may already hold a reservation for the batch itself.
         if (loan == null || batchBytes + neededBytes > loan.maxBytes()) {
             throw new BadBatchException(BatchError.EXCEEDS_HEAP, "the batch needs at least "
                     + (batchBytes + neededBytes) + " bytes to be decompressed or rewritten; enlarge the broker's heap");
@@ -88,7 +89,7 @@ public final class CodecMemory {
         }
     }
 
-    /** The error for a batch whose loan was denied. */
+    /** The error for a batch whose memory reservation was denied. */
     public static BadBatchException shortage() {
         return new BadBatchException(BatchError.MEMORY_SHORT, "other large batches use the memory that this one needs");
     }

@@ -44,14 +44,17 @@ public final class Codecs implements AutoCloseable {
         this.keptBytes = keptBytes;
     }
 
-    /** A new set for work that takes several turns, while these work on other batches. It is closed with these. */
+    /**
+     * Creates a separate set of codecs for work that spans several event loop iterations, so that this set stays
+     * available for other batches. Closing this set also closes the new set.
+     */
     public Codecs another() {
         Codecs another = new Codecs(instances, memory.another(), OTHERS_KEPT_BYTES);
         others.add(another);
         return another;
     }
 
-    /** The set for the one request at a time that takes several turns. */
+    /** The codecs for a request that spans several event loop iterations. Only one such request runs at a time. */
     public Codecs second() {
         if (second == null) {
             second = another();

@@ -1,6 +1,6 @@
 package dev.seedlog.record;
 
-/** The compression types, with their numbers in the lowest three bits of a batch's attributes. */
+/** The compression types, with the ids that are stored in the lowest three bits of a batch's attributes. */
 public enum Compression {
 
     /** Uncompressed. */

@@ -2,7 +2,7 @@ package dev.seedlog.record;
 
 import org.agrona.MutableDirectBuffer;
 
-/** Compresses one stream at a time into an expandable buffer, in reused memory. */
+/** Compresses one stream at a time into an expandable buffer, reusing its working memory between streams. */
 abstract class Compressor {
 
     /**

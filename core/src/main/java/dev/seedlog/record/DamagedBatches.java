@@ -4,16 +4,17 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The damaged bytes of consecutive batches, as evidence of what they were. Each replica compacts by itself, so batches
- * with the same offset may have different records. A valid batch is the original only if two of three parts are equal:
- * the base offset, the stored checksum, and the bytes that the checksum covers.
+ * Examines the bytes of consecutive corrupt batches to decide whether a replacement batch is identical to the original.
+ * Matching offsets are not enough: replicas compact independently, so batches at the same offset may contain different
+ * records. A valid batch counts as the original only if at least two of three parts match: the base offset, the stored
+ * checksum, and the bytes that the checksum covers.
  */
 public final class DamagedBatches {
 
     private final UnsafeBuffer bytes;
     private final long endOffset;
 
-    /** Wraps bytes that begin where a batch began. All their offsets were below {@code endOffset}. */
+    /** Wraps corrupt bytes that start at a batch boundary. All their offsets were below {@code endOffset}. */
     public DamagedBatches(byte[] damaged, long endOffset) {
         this.bytes = new UnsafeBuffer(damaged);
         this.endOffset = endOffset;

@@ -3,9 +3,10 @@ package dev.seedlog.record;
 import org.agrona.DirectBuffer;
 
 /**
- * Decompresses streams block by block in reused memory.
+ * Decompresses a stream block by block, reusing its working memory.
  *
- * <p>Memory for a block is limited by the compressed bytes that exist, not by a length in the stream.
+ * <p>The memory allocated for a block is bounded by the amount of compressed input that is actually present, rather
+ * than by a length that the stream declares.
  */
 abstract class Decompressor {
 

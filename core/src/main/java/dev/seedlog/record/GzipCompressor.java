@@ -5,7 +5,7 @@ import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import org.agrona.MutableDirectBuffer;
 
-/** Compresses with gzip (RFC 1952), as one member without name or time. */
+/** Compresses with gzip (RFC 1952). The output is a single gzip member with no file name or timestamp. */
 final class GzipCompressor extends Compressor {
 
     private static final byte[] HEADER = {0x1F, (byte) 0x8B, 8, 0, 0, 0, 0, 0, 0, (byte) 0xFF};

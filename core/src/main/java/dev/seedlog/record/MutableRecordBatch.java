@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The fields of a batch that the leader changes in place before it appends it. A flyweight that is wrapped for each
- * batch.
+ * Updates a batch's header fields in place, as the leader does before it appends the batch. This is a flyweight: the
+ * same instance is pointed at each batch with {@code wrap}.
  */
 public final class MutableRecordBatch {
 

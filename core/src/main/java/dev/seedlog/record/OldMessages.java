@@ -5,8 +5,9 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32;
 
 /**
- * Recognizes the message formats 0 and 1, which Kafka 4 still serves and Seedlog does not read. Offset, length and
- * magic lie where a batch has them. The checksum tells such a message from a batch with a damaged magic.
+ * Detects the legacy message formats 0 and 1, which Kafka 4 still serves but Seedlog cannot read. These formats store
+ * the offset, length and magic byte at the same positions as a record batch. The checksum distinguishes a legacy
+ * message from a batch whose magic byte is corrupt.
  */
 public final class OldMessages {
 
@@ -19,7 +20,7 @@ public final class OldMessages {
     private OldMessages() {
     }
 
-    /** The size of the message whose beginning these bytes seem to be; 0 if they have another magic. */
+    /** The declared size of the legacy message that these bytes appear to start with; 0 for any other magic value. */
     public static long declaredSizeBytes(BufferSlice bytes) {
         if (bytes.lengthBytes() < RecordBatch.SIZE_UP_TO_MAGIC_BYTES) {
             return 0;
@@ -29,7 +30,7 @@ public final class OldMessages {
         return magic >= 0 && magic < RecordBatch.MAGIC && sizeBytes >= MIN_SIZE_BYTES ? sizeBytes : 0;
     }
 
-    /** Whether these bytes begin with a whole and valid message. */
+    /** Whether these bytes start with a complete, valid legacy message. */
     public static boolean isAtStartOf(BufferSlice bytes) {
         long sizeBytes = declaredSizeBytes(bytes);
         if (sizeBytes == 0 || sizeBytes > bytes.lengthBytes()) {

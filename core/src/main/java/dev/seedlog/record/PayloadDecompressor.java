@@ -3,7 +3,7 @@ package dev.seedlog.record;
 import dev.seedlog.base.BufferSlice;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Decompresses bytes that are not a record batch, such as the telemetry of clients, in reused memory. */
+/** Decompresses payloads other than record batches, such as client telemetry, into a reusable buffer. */
 public final class PayloadDecompressor {
 
     private final Codecs codecs;

@@ -7,19 +7,21 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record batch of magic 2 where it lies: a flyweight over a buffer, wrapped again for each batch.
+ * A zero-copy view of a record batch (magic 2) in a buffer. This is a flyweight: the same instance is pointed at each
+ * batch with {@code wrap}.
  *
- * <p>The getters trust that {@link #HEADER_SIZE_BYTES} bytes are there, and {@link #computeCrc()} that
- * {@link #sizeBytes()} are. {@link BatchCursor} checks both before it shows a batch.
+ * <p>The getters assume that the buffer contains {@link #HEADER_SIZE_BYTES} bytes, and {@link #computeCrc()} assumes
+ * that it contains {@link #sizeBytes()} bytes. {@link BatchCursor} checks both before it returns a batch.
  *
  * <pre>
  * baseOffset int64 | batchLength int32 | partitionLeaderEpoch int32 | magic int8 | crc uint32 | attributes int16
  * lastOffsetDelta int32 | baseTimestamp int64 | maxTimestamp int64 | producerId int64 | producerEpoch int16
  * baseSequence int32 | recordCount int32 | records
  * </pre>
- * batchLength counts what follows it; crc covers all from the attributes on, so that base offset and leader epoch can
- * be set without computing it again. Attributes: 0-2 compression, 3 timestamp type, 4 transactional, 5 control, 6 the
- * base timestamp is the delete horizon.
+ *
+ * <p>batchLength is the number of bytes after that field. The crc covers everything from the attributes onwards, so the
+ * base offset and leader epoch can be set without recomputing it. The attribute bits are: 0-2 compression, 3 timestamp
+ * type, 4 transactional, 5 control, 6 the base timestamp is the delete horizon.
  */
 public final class RecordBatch {
 

@@ -6,18 +6,20 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the records of a batch, compressed or not: a flyweight that shows one record at a time. A compressed record
- * lies in memory that the reader keeps, until the next is shown; any other lies in its batch.
+ * Iterates over the records of a compressed or uncompressed batch. This is a flyweight that exposes one record at a
+ * time. A decompressed record is held in the reader's memory and is valid until the reader advances. An uncompressed
+ * record is read in place from its batch.
  *
- * <p>All fields of a record are checked: its size, numbers and headers. No bytes may follow the last record. Offsets
- * may have gaps, because compaction leaves them.
+ * <p>The reader validates every field of a record: the size, the numeric fields and the headers. No bytes may follow
+ * the last record. Offsets may have gaps, because compaction removes records.
  *
  * <pre>
  * record: length varint | attributes int8 | timestampDelta varlong | offsetDelta varint | keyLength varint | key
  *         valueLength varint | value | headerCount varint | headers
  * header: keyLength varint | key (UTF-8) | valueLength varint | value
  * </pre>
- * A negative length of a key or value means null.
+ *
+ * <p>A negative key or value length means null.
  */
 public final class RecordReader {
 
@@ -56,7 +58,7 @@ public final class RecordReader {
     private int fieldBytesLeft;
     private long headerFieldsLeft;
 
-    /** The fields of a record whose size is not limited. */
+    /** The record fields that can be arbitrarily large. */
     private enum Field {
         NONE, KEY, VALUE, HEADERS
     }

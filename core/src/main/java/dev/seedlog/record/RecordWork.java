@@ -1,8 +1,8 @@
 package dev.seedlog.record;
 
 /**
- * The cost of reading and writing records, in units of work. A unit is about a nanosecond on a current CPU. Work is
- * counted and not measured, so that a simulated run does not depend on the machine.
+ * Estimates the CPU cost of reading and writing records, in work units. One unit is about a nanosecond on a current
+ * CPU. The cost is calculated rather than timed, so that a simulated run does not depend on the speed of the host.
  */
 public final class RecordWork {
     /** The bytes that are read or copied between two checks of the work that is done. */

@@ -9,7 +9,7 @@ final class ScratchArray {
 
     private byte[] bytes = {};
 
-    /** Returns the array with room for {@code lengthBytes}. Its content may be lost. */
+    /** Returns the array, with a capacity of at least {@code lengthBytes}. The contents may be lost. */
     byte[] atLeast(int lengthBytes) {
         if (bytes.length < lengthBytes) {
             bytes = new byte[Math.max(SMALLEST_BYTES, lengthBytes)];
@@ -18,7 +18,8 @@ final class ScratchArray {
     }
 
     /**
-     * Returns the array with room for {@code lengthBytes} and its content. The size doubles, up to {@code limitBytes}.
+     * Returns the array, with a capacity of at least {@code lengthBytes}, preserving the contents. The capacity grows
+     * by doubling, up to {@code limitBytes}.
      */
     byte[] grow(int lengthBytes, int limitBytes) {
         if (bytes.length < lengthBytes) {

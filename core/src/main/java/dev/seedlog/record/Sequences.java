@@ -1,6 +1,6 @@
 package dev.seedlog.record;
 
-/** Arithmetic of sequence numbers, which wrap around to 0 after {@link Integer#MAX_VALUE} (KIP-98). */
+/** Arithmetic on producer sequence numbers, which wrap around to 0 after {@link Integer#MAX_VALUE} (KIP-98). */
 public final class Sequences {
 
     private static final int HALF = 1 << 30;

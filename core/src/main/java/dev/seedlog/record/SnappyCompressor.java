@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 import org.xerial.snappy.Snappy;
 
-/** Snappy blocks of 32 KiB in xerial's framing. */
+/** Compresses with Snappy, using 32 KiB blocks in the xerial (snappy-java) framing. */
 final class SnappyCompressor extends Compressor {
 
     private static final int BLOCK_BYTES = 32 * 1_024;

@@ -4,10 +4,11 @@ import java.io.IOException;
 import org.xerial.snappy.Snappy;
 
 /**
- * Snappy: blocks in xerial's framing, as the Java client sends them, or one bare block, as librdkafka does.
+ * Decompresses Snappy. Accepts both blocks in the xerial framing, which the Java client sends, and a single unframed
+ * block, which librdkafka sends.
  *
- * <p>The frame: 8 bytes of magic, two int32 of versions, then blocks, each after an int32 of its length. Streams may
- * be concatenated, so where a length is expected there may be another magic.
+ * <p>The framing consists of an 8-byte magic number, two int32 version fields, and then the blocks, each preceded by
+ * its int32 length. Streams may be concatenated, so another magic number may appear where a length is expected.
  */
 final class SnappyDecompressor extends Decompressor {
 

@@ -1,7 +1,7 @@
 package dev.seedlog.record;
 
 /**
- * The rules of a topic for produced batches.
+ * The topic settings against which produced batches are validated.
  *
  * @param keysRequired whether the topic is compacted, so that each record needs a key
  * @param maxBatchBytes {@code max.message.bytes}

@@ -2,7 +2,7 @@ package dev.seedlog.record;
 
 import org.agrona.MutableDirectBuffer;
 
-/** Zigzag varints, as in records. */
+/** Encodes the zigzag varints that the record format uses. */
 final class Varints {
 
     /** The length of a null key or value. */

@@ -5,7 +5,10 @@ import com.github.luben.zstd.ZstdCompressCtx;
 import java.nio.ByteBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Zstandard (RFC 8878), one frame. Its header has the content size if the stream is one piece. */
+/**
+ * Compresses to a single Zstandard frame (RFC 8878). The frame header includes the content size if all input is
+ * supplied in one call.
+ */
 final class ZstdCompressor extends Compressor {
 
     private static final int CHUNK_BYTES = 128 * 1_024;

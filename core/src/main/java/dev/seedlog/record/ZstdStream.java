@@ -6,8 +6,9 @@ import java.util.function.BiPredicate;
 /**
  * Calls a streaming function of zstd-jni with heap buffers.
  *
- * <p>An embedded node gets the library's version from the application's kafka-clients. That version may accept only
- * direct buffers, as 1.5.6 does. Only then are the bytes copied.
+ * <p>When a node is embedded in an application, the application's kafka-clients dependency determines the zstd-jni
+ * version. That version may accept only direct buffers, as 1.5.6 does. The bytes are copied through direct buffers only
+ * in that case.
  */
 final class ZstdStream {
 

@@ -11,7 +11,10 @@ import dev.seedlog.wire.message.BeginQuorumEpochResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts BeginQuorumEpoch (53). Version 1 added directories and endpoints (KIP-853). */
+/**
+ * Converts BeginQuorumEpoch (API key 53) between wire messages and the Raft kernel's types. Version 1 added directory
+ * ids and endpoints (KIP-853).
+ */
 public final class BeginQuorumEpochMessages {
 
     private static final short ENDPOINTS_VERSION = 1;
@@ -69,7 +72,7 @@ public final class BeginQuorumEpochMessages {
                 .nodeEndpoints(endpoints).build();
     }
 
-    /** A response with an error for the whole request. */
+    /** A response with a top-level error. */
     public static BeginQuorumEpochResponse rejection(ErrorCode error) {
         return BeginQuorumEpochResponse.ofError(error);
     }

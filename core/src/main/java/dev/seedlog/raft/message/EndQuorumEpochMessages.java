@@ -12,7 +12,10 @@ import dev.seedlog.wire.message.EndQuorumEpochResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts EndQuorumEpoch (54). Version 1 added the successors' directories, and endpoints (KIP-853). */
+/**
+ * Converts EndQuorumEpoch (API key 54) between wire messages and the Raft kernel's types. Version 1 added the
+ * successors' directory ids, and endpoints (KIP-853).
+ */
 public final class EndQuorumEpochMessages {
 
     private static final short ENDPOINTS_VERSION = 1;
@@ -79,7 +82,7 @@ public final class EndQuorumEpochMessages {
                 .nodeEndpoints(endpoints).build();
     }
 
-    /** A response with an error for the whole request. */
+    /** A response with a top-level error. */
     public static EndQuorumEpochResponse rejection(ErrorCode error) {
         return EndQuorumEpochResponse.ofError(error);
     }

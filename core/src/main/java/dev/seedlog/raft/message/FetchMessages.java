@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts Fetch (1) for the quorum. Version 12 added epochs and the leader, 13 replaced the topic's name by its id, 15
- * moved the replica id, 17 added its directory and the leader's endpoint (KIP-853), 18 the high watermark (KIP-1166).
+ * Converts metadata log Fetch (API key 1) between wire messages and the Raft kernel's types. Version 12 added epochs
+ * and the current leader, version 13 replaced the topic name with the topic id, and version 15 relocated the replica id
+ * field. Version 17 added the replica's directory id and the leader's endpoint (KIP-853), and version 18 added the
+ * replica's high watermark (KIP-1166).
  */
 public final class FetchMessages {
 
@@ -95,7 +97,7 @@ public final class FetchMessages {
                 .partitions(List.of(partition.build())).build())).nodeEndpoints(endpoints).build();
     }
 
-    /** A response with an error for the whole request. */
+    /** A response with a top-level error. */
     public static FetchResponse rejection(ErrorCode error) {
         return FetchResponse.ofError(error);
     }

@@ -12,7 +12,10 @@ import dev.seedlog.wire.message.FetchSnapshotResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts FetchSnapshot (59). Version 1 added the replica's directory and the leader's endpoint (KIP-853). */
+/**
+ * Converts FetchSnapshot (API key 59) between wire messages and the Raft kernel's types. Version 1 added the replica's
+ * directory id and the leader's endpoint (KIP-853).
+ */
 public final class FetchSnapshotMessages {
 
     private static final short ENDPOINTS_VERSION = 1;
@@ -73,7 +76,7 @@ public final class FetchSnapshotMessages {
                 .nodeEndpoints(endpoints).build();
     }
 
-    /** A response with an error for the whole request. */
+    /** A response with a top-level error. */
     public static FetchSnapshotResponse rejection(ErrorCode error) {
         return FetchSnapshotResponse.ofError(error);
     }

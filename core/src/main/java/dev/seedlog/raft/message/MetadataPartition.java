@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The partition of the metadata log, and the fields that all quorum messages share. */
+/** Identifies the metadata log's only partition, and converts the fields that all quorum messages have in common. */
 public final class MetadataPartition {
 
     /** The topic's name. */
@@ -23,7 +23,7 @@ public final class MetadataPartition {
     private MetadataPartition() {
     }
 
-    /** The leader's address on a listener in a response. */
+    /** The leader's address on one listener, as carried in a response. */
     record Address(int nodeId, HostPort at) {
     }
 

@@ -4,9 +4,9 @@ import dev.seedlog.base.BufferSlice;
 import dev.seedlog.raft.RecordsPayload;
 
 /**
- * Received bytes, or bytes to append.
+ * A Raft payload backed by a buffer slice, holding either received bytes or bytes to append.
  *
- * @param slice a view that is valid until the effect with it has been executed
+ * @param slice a view that is valid until the effect that carries it has been executed
  */
 public record SlicePayload(BufferSlice slice) implements RecordsPayload {
 

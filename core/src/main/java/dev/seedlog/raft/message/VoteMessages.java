@@ -10,7 +10,10 @@ import dev.seedlog.wire.message.VoteResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts Vote (52). Version 1 added directories and endpoints (KIP-853), version 2 pre-vote (KIP-996). */
+/**
+ * Converts Vote (API key 52) between wire messages and the Raft kernel's types. Version 1 added directory ids and
+ * endpoints (KIP-853), and version 2 added pre-vote (KIP-996).
+ */
 public final class VoteMessages {
 
     private static final short ENDPOINTS_VERSION = 1;
@@ -66,7 +69,7 @@ public final class VoteMessages {
                 .nodeEndpoints(endpoints).build();
     }
 
-    /** A response with an error for the whole request. */
+    /** A response with a top-level error. */
     public static VoteResponse rejection(ErrorCode error) {
         return VoteResponse.ofError(error);
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts AddRaftVoter (80), whose version 1 can get its response before the commit, RemoveRaftVoter (81) and
- * UpdateRaftVoter (82) (KIP-853).
+ * Converts AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter (API keys 80 to 82, KIP-853) between wire messages and the
+ * Raft kernel's types. AddRaftVoter version 1 can ask for a response before the change is committed.
  */
 public final class VoterChangeMessages {
 

@@ -3,13 +3,13 @@ package dev.seedlog.wire.frame;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.metric.TrafficMeter;
 
-/** Callbacks of an outgoing connection. */
+/** Receives the lifecycle events of an outgoing connection. */
 public interface ChannelListener {
 
     /** The connection is established. Requests that were sent earlier have waited for it. */
     void onConnected();
 
-    /** The TLS handshake or the login failed for this reason. {@link #onClosed} follows. */
+    /** The TLS handshake or SASL authentication failed for this reason. {@link #onClosed} follows. */
     default void onRejected(String reason) {
     }
 

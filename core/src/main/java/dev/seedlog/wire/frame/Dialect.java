@@ -9,13 +9,14 @@ import dev.seedlog.wire.extension.Extension;
 import java.util.function.BiFunction;
 
 /**
- * The protocol that a node speaks. A real node always speaks Seedlog's. The simulator has some nodes imitate Kafka, so
- * that the others meet a peer without extensions. Such a node keeps Seedlog's storage and coordinators.
+ * The protocol variant that a node speaks. A real node always uses Seedlog's variant. The simulator makes some nodes
+ * imitate Kafka, to test how the other nodes handle a peer without Seedlog's protocol extensions. An imitating node
+ * still uses Seedlog's storage and coordinators.
  */
 public enum Dialect {
     /** All versions of requests, and Seedlog's extensions. */
     SEEDLOG(PeerVersions.CURRENT, Integer.MAX_VALUE),
-    /** No pre-vote, no tagged field of Seedlog, no {@code seedlog.version}, and Kafka's rules for damaged replicas. */
+    /** No pre-vote, no Seedlog tagged fields, no {@code seedlog.version}, and Kafka's rules for corrupt replicas. */
     KAFKA_3_9(PeerVersions.KAFKA_3_9, Extension.FIRST_TAG - 1);
 
     private final PeerVersions versions;

@@ -10,11 +10,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the byte stream of a connection into frames.
+ * Splits the byte stream of a connection into length-prefixed frames.
  *
- * <p>A frame that lies completely in the receive buffer is passed on without a copy. For any other, the first bytes are
- * copied to a buffer of the {@link FrameMemory}, which receives the rest directly. If that is smaller than the frame, a
- * larger one replaces it when it is full. The size is validated before memory is allocated.
+ * <p>A frame that is entirely within the receive buffer is passed on without copying. Otherwise the bytes received so
+ * far are copied to a buffer from the {@link FrameMemory}, and the rest of the frame is received directly into that
+ * buffer. If the buffer fills up before the frame is complete, it is replaced by a larger buffer. The frame size is
+ * validated before any memory is allocated.
  */
 public final class FrameAssembler {
 
@@ -68,7 +69,7 @@ public final class FrameAssembler {
         largestBytes = newLargestBytes;
     }
 
-    /** The bytes that the incomplete frame lacks, or that its size lacks; 0 between frames. */
+    /** The number of bytes still needed to complete the current frame or its size prefix; 0 between frames. */
     public int missingBytes() {
         return sizeFilled == SIZE_BYTES ? size - partialFilled : (SIZE_BYTES - sizeFilled) % SIZE_BYTES;
     }
@@ -106,9 +107,9 @@ public final class FrameAssembler {
     }
 
     /**
-     * Pauses or resumes reads. Frames that were already received wait too, and are handled in a later turn: the caller
-     * may be in the middle of a response. Only the assembler controls the connection's reads, because they also pause
-     * while a frame waits for memory.
+     * Pauses or resumes reads. Frames that were already received wait too, and are handled in a later event loop
+     * iteration: the caller may be in the middle of a response. Only the assembler controls the connection's reads,
+     * because they also pause while a frame waits for memory.
      */
     public void holdReads(boolean hold) {
         held = hold;
@@ -229,7 +230,7 @@ public final class FrameAssembler {
                         + " TLS where plain text is spoken, or the reverse" : "")));
     }
 
-    /** Whether the size is the beginning of a TLS record: a handshake or an alert of any version. */
+    /** Whether the size prefix is really the start of a TLS record: a handshake or an alert of any version. */
     private boolean looksLikeTls() {
         int start = size >>> Short.SIZE;
         return start == TLS_HANDSHAKE || start == TLS_ALERT;
@@ -314,7 +315,7 @@ public final class FrameAssembler {
         pauseOrResume();
     }
 
-    /** Copies, because earlier frames in both buffers stay valid until the end of the turn. */
+    /** Copies, because earlier frames in both buffers stay valid until the end of the event loop iteration. */
     private static DirectBuffer joined(DirectBuffer first, DirectBuffer second, int offset, int length) {
         UnsafeBuffer both = new UnsafeBuffer(new byte[first.capacity() + length]);
         both.putBytes(0, first, 0, first.capacity());

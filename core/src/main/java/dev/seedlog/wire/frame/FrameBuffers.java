@@ -16,11 +16,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The buffers of a shard for frames that arrive in several pieces. Sizes are powers of two, and common ones are reused.
+ * A shard's buffer pool for frames that arrive in several reads. Buffers of common sizes are rounded up to a power of
+ * two and reused.
  *
- * <p>As a {@link FrameMemory} it grants the whole frame at once, which suits responses that this node has asked for.
- * Frames above the limit wait in order until buffers are released. The smallest never wait, because their memory is
- * limited by the number of connections.
+ * <p>When used as a {@link FrameMemory}, the pool allocates memory for the entire frame up front, which suits responses
+ * to this node's own requests. Once the memory limit is reached, frames wait in FIFO order for buffers to be released.
+ * Frames that fit the smallest buffer size never wait, because the number of connections bounds their total memory.
  */
 public final class FrameBuffers implements FrameMemory {
 
@@ -73,7 +74,7 @@ public final class FrameBuffers implements FrameMemory {
 
     /**
      * Returns a buffer of at least {@code sizeBytes}. If the limit is reached, returns null and calls {@code onFree}
-     * once, in the turn after buffers were released.
+     * once, in the event loop iteration after buffers were released.
      *
      * @throws FrameSizeException if the process does not have enough memory at all
      */
@@ -125,9 +126,9 @@ public final class FrameBuffers implements FrameMemory {
     }
 
     /**
-     * Takes back a buffer that was released in this turn. The caller has to release it again.
+     * Takes back a buffer that was released in this event loop iteration. The caller has to release it again.
      *
-     * @return the buffer; null if it was not released in this turn
+     * @return the buffer; null if it was not released in this iteration
      */
     public @Nullable MutableDirectBuffer keepReleased(DirectBuffer buffer) {
         for (int i = freedThisTurn.size() - 1; i >= 0; i--) {
@@ -138,7 +139,7 @@ public final class FrameBuffers implements FrameMemory {
         return null;
     }
 
-    /** Returns a buffer at once, for bytes that were already received. It counts towards the limit. */
+    /** Returns a buffer immediately, for bytes that were already received. It counts towards the limit. */
     public MutableDirectBuffer take(int sizeBytes) {
         int capacity = capacityFor(sizeBytes);
         ArrayDeque<MutableDirectBuffer> freeList = freeList(capacity);

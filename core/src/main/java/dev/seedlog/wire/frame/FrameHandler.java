@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 public interface FrameHandler {
 
     /**
-     * A frame is complete. Its bytes are valid until the end of the turn.
+     * A frame is complete. Its bytes are valid until the end of the event loop iteration.
      *
      * @param offset the position of the message, after the size
      * @param lengthBytes the size of the message
@@ -18,7 +18,7 @@ public interface FrameHandler {
 
     /**
      * A frame has an invalid size. The stream cannot be parsed any further, so the connection must be closed. This may
-     * be called in the timer phase of a turn, if an earlier frame had to wait for memory.
+     * be called in the timer phase of the event loop, if an earlier frame had to wait for memory.
      */
     default void onBadSize(FrameSizeException problem) {
         throw problem;

@@ -3,14 +3,14 @@ package dev.seedlog.wire.frame;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The source of buffers for a connection's frames that arrive in several pieces. */
+/** Provides the buffers in which a connection assembles frames that arrive in several reads. */
 public interface FrameMemory {
 
     /**
-     * Returns a buffer for a frame. It has room for the whole frame, or for more than has arrived.
+     * Returns a buffer for a frame. The buffer holds either the entire frame, or at least more bytes than have arrived.
      *
      * @param arrivedBytes the bytes of the frame that have arrived
-     * @return null if there is no memory; then {@code onFree} is called once, in a later turn
+     * @return null if there is no memory; then {@code onFree} is called once, in a later event loop iteration
      * @throws FrameSizeException if the process does not have enough memory at all
      */
     @Nullable MutableDirectBuffer acquire(int frameBytes, int arrivedBytes, Runnable onFree);
@@ -20,9 +20,9 @@ public interface FrameMemory {
         return true;
     }
 
-    /** Releases a buffer. Its bytes are valid until the end of the turn. */
+    /** Releases a buffer. Its bytes are valid until the end of the event loop iteration. */
     void release(MutableDirectBuffer buffer);
 
-    /** Calls back in a later turn. */
+    /** Calls back in a later event loop iteration. */
     void later(Runnable callback);
 }

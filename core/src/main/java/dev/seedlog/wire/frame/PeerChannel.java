@@ -20,14 +20,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to another node, which may be Kafka or another release. Each request has the highest version that both
- * nodes have (KIP-35).
+ * A connection to another node that negotiates API versions, because the peer may run Kafka or a different Seedlog
+ * release. Each request uses the highest version that both nodes support (KIP-35).
  *
- * <p>The first request is preceded by ApiVersions, and requests wait in their order for its response. The result holds
- * as long as the connection, because a node changes its software only by a restart.
+ * <p>The channel sends ApiVersions before the first request, and queues requests in order until the response arrives.
+ * The negotiated versions stay valid for the life of the connection, because a node must restart to change its
+ * software.
  *
- * <p>A request without a common version ends in {@link ResponseHandler#onUnsupported}, but never during {@link #send}.
- * The connection stays open for other requests.
+ * <p>If the nodes have no common version for a request, {@link ResponseHandler#onUnsupported} is called, but never from
+ * within {@link #send}. The connection stays open for other requests.
  */
 public final class PeerChannel {
     /** Every release serves this version of ApiVersions. */
@@ -56,7 +57,8 @@ public final class PeerChannel {
     }
 
     /**
-     * Sends a request, as {@link RequestChannel#send} does. The message must stay valid beyond the turn.
+     * Sends a request, as {@link RequestChannel#send} does. The message must stay valid beyond the current event loop
+     * iteration.
      *
      * @return false if the connection is closed or full; the handler is not called then
      */

@@ -6,7 +6,10 @@ import dev.seedlog.env.ShardEnv;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the {@link PeerChannel}s of one purpose. It outlives them, so reconnects do not repeat their warnings. */
+/**
+ * Opens {@link PeerChannel}s on behalf of one component. The connector outlives its channels and remembers their
+ * warnings, so that reconnecting does not log the same warning again.
+ */
 public final class PeerConnector {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnector.class);
 

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A request to another node, whose version is not chosen yet.
  *
  * @param api the API
- * @param maxVersion the version for a peer that has it
- * @param body creates the message, perhaps in a later turn
+ * @param maxVersion the version to use if the peer supports it
+ * @param body creates the message, possibly in a later event loop iteration
  */
 public record PeerRequest(Api api, short maxVersion, Body body) {
     /** Creates the message of a request. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** The versions of each API that a node serves. It is immutable. */
+/** The version range that a node supports for each API. Immutable. */
 public final class PeerVersions {
     /** The versions of this release. */
     public static final PeerVersions CURRENT = upTo(Api::highestVersion);

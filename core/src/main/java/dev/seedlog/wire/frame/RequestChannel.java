@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An outgoing connection for requests. Responses arrive in the order of the requests. The timeout of a request begins
- * when it is the first without a response: a long poll before it takes nothing of its time. After the connection was
- * closed, a new channel is needed.
+ * An outgoing connection that sends requests and receives their responses in the same order. A request's timeout starts
+ * only when it becomes the oldest outstanding request, so time spent waiting behind a long poll does not count. A
+ * closed channel cannot be reopened.
  */
 public final class RequestChannel {
 
@@ -72,9 +72,9 @@ public final class RequestChannel {
     }
 
     /**
-     * Sends a request. Its buffers may be reused at once.
+     * Sends a request. Its buffers may be reused immediately.
      *
-     * @param timeoutNanos time limit for the response, from the moment on when all earlier ones have arrived; the
+     * @param timeoutNanos time limit for the response, measured from when all earlier responses have arrived; the
      *     connection is closed when it is reached, because later responses wait behind it
      * @return false if the connection is closed or its send buffer is full; nothing was sent then
      */
@@ -197,7 +197,7 @@ public final class RequestChannel {
         return frames.pollStalled();
     }
 
-    /** Handles the frames. */
+    /** Handles the response frames. */
     private final class Responses implements FrameHandler {
         @Override
         public boolean onFrame(DirectBuffer buffer, int offset, int lengthBytes) {

@@ -3,11 +3,14 @@ package dev.seedlog.wire.frame;
 import dev.seedlog.env.CloseReason;
 import dev.seedlog.wire.WireReader;
 
-/** Receives the result of one request. One of its methods is called, once; both if the response is malformed. */
+/**
+ * Receives the result of one request. Exactly one method is called, once, except that a malformed response causes
+ * {@code onResponse} to be followed by {@code onLost}.
+ */
 public interface ResponseHandler {
 
     /**
-     * The response arrived. Everything read from it is valid until the end of the turn.
+     * The response arrived. Everything read from it is valid until the end of the event loop iteration.
      *
      * @param body positioned at the response's body
      * @param version the version of the request
@@ -16,7 +19,7 @@ public interface ResponseHandler {
      */
     void onResponse(WireReader body, short version);
 
-    /** The connection was closed without a response. Unless it was refused, the request may have been processed. */
+    /** The connection closed before a response. The request may have been processed, unless the reason is REFUSED. */
     void onLost(CloseReason why);
 
     /** A {@link PeerChannel} did not send the request, because the peer would not understand it. */

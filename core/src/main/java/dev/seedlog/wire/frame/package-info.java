@@ -1,4 +1,7 @@
-/** Frames of the protocol: a message after its size in four bytes. */
+/**
+ * Kafka protocol framing, in which each message is preceded by a four-byte size, and the channels that send framed
+ * requests to other nodes.
+ */
 @NullMarked
 package dev.seedlog.wire.frame;
 

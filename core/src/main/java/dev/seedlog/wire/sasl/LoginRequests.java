@@ -19,7 +19,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of a login as a client, and their responses: one SaslHandshake, then SaslAuthenticate. */
+/**
+ * Encodes the requests and decodes the responses for the client side of SASL authentication: one SaslHandshake,
+ * followed by SaslAuthenticate requests.
+ */
 final class LoginRequests {
 
     private static final short HANDSHAKE_VERSION = 1;
@@ -47,7 +50,7 @@ final class LoginRequests {
         return client.pauseNanos();
     }
 
-    /** The next request as a frame; null if the login is complete. */
+    /** The next request as a frame; null if authentication is complete. */
     byte @Nullable [] next() {
         if (!mechanismAccepted) {
             return frame(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, SaslHandshakeRequest.builder()
@@ -75,7 +78,7 @@ final class LoginRequests {
      * Handles received bytes.
      *
      * @return true if they complete a response
-     * @throws SaslException if the server rejects the login or does not follow the protocol
+     * @throws SaslException if the server rejects the authentication attempt or does not follow the protocol
      */
     boolean onBytes(DirectBuffer buffer, int offset, int length) throws SaslException {
         byte[] bytes = new byte[length];

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The token with which this node logs in to others by OAUTHBEARER. It is read again when four fifths of its lifetime
- * have passed. The old one stays in use while that fails.
+ * Fetches and refreshes the OAUTHBEARER token that this node uses to authenticate to other nodes. The token is
+ * refreshed after 80% of its lifetime. The old token stays in use until a refresh succeeds.
  */
 final class NodeToken implements DocumentHandler {
 
@@ -64,8 +64,9 @@ final class NodeToken implements DocumentHandler {
             env.network().read(endpoint.address(), this);
             return;
         }
-        // The node logs in at sasl.oauthbearer.token.endpoint.url with sasl.oauthbearer.client.credentials.client.id
-        // and sasl.oauthbearer.client.credentials.client.secret, and asks for sasl.oauthbearer.scope.
+        // The node authenticates to sasl.oauthbearer.token.endpoint.url with
+        // sasl.oauthbearer.client.credentials.client.id and sasl.oauthbearer.client.credentials.client.secret, and asks
+        // for sasl.oauthbearer.scope.
         String credentials = endpoint.clientId() + ":" + endpoint.clientSecret();
         env.network().post(endpoint.address(),
                 "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)),

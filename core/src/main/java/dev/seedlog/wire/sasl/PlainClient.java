@@ -3,7 +3,7 @@ package dev.seedlog.wire.sasl;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Logs in with PLAIN. */
+/** The client side of SASL/PLAIN authentication. */
 final class PlainClient implements SaslClient {
 
     private byte @Nullable [] next;

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import javax.crypto.Mac;
 
 /**
- * Computes a salted password with PBKDF2, which is slow by design. It works in steps, so that an event loop can do
- * something else in between.
+ * Computes a salted password with PBKDF2, which is slow by design. The computation is incremental, so that it does not
+ * block the event loop.
  */
 public final class SaltedPassword {
 
@@ -27,7 +27,7 @@ public final class SaltedPassword {
         left = iterations - 1;
     }
 
-    /** Computes the whole salted password at once. */
+    /** Computes the salted password in a single call. */
     public static byte[] compute(ScramHash hash, String password, byte[] salt, int iterations) {
         SaltedPassword computation = new SaltedPassword(hash, password, salt, iterations);
         computation.advance(iterations);

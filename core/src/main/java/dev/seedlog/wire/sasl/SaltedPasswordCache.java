@@ -3,7 +3,7 @@ package dev.seedlog.wire.sasl;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A password with its last salted form, so that a node computes it once and not for each connection. */
+/** Caches the most recent salted form of a SCRAM password, to avoid recomputing it for every connection. */
 final class SaltedPasswordCache {
 
     private final ScramPassword password;

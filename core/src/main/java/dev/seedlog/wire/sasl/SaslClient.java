@@ -2,7 +2,7 @@ package dev.seedlog.wire.sasl;
 
 import org.jspecify.annotations.Nullable;
 
-/** The client's side of one login with one mechanism. */
+/** The client side of a single SASL authentication exchange. Each mechanism has an implementation. */
 public interface SaslClient {
 
     /**
@@ -24,6 +24,6 @@ public interface SaslClient {
         return 0;
     }
 
-    /** The next message for the server; null if the login is complete. */
+    /** The next message for the server; null if authentication is complete. */
     byte @Nullable [] next();
 }

@@ -17,8 +17,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An outgoing connection that logs in before its owner uses it. If the server limits the session (KIP-368), it closes
- * the connection at the end, and the owner opens another one.
+ * An outgoing connection that authenticates with SASL before it sends the caller's messages. It does not
+ * re-authenticate: if the server limits the session lifetime (KIP-368), the server closes the expired connection and
+ * the caller opens a new connection.
  */
 final class SaslConnection implements Connection {
 
@@ -41,7 +42,7 @@ final class SaslConnection implements Connection {
     /**
      * Opens the connection.
      *
-     * @param failures logs the failure of the login, which retries repeat
+     * @param failures logs an authentication failure, which may recur on every retry
      */
     SaslConnection(ShardEnv env, SaslCredentials credentials, HostPort to, ConnectionHandler owner,
             Consumer<String> failures) {
@@ -133,7 +134,7 @@ final class SaslConnection implements Connection {
         owner.onClosed(reason);
     }
 
-    /** Sends the next message of the login, when it is computed. */
+    /** Sends the next authentication message once it has been computed. */
     private void advance() {
         if (!requests.compute()) {
             computation.startIn(requests.pauseNanos());

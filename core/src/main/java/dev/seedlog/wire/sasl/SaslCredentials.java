@@ -10,7 +10,10 @@ import dev.seedlog.env.ShardEnv;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The name and password, or the token, with which this node logs in to other nodes, as one shard uses them. */
+/**
+ * The credentials that this node uses to authenticate to other nodes: a user name and password, or a token. An instance
+ * belongs to one shard.
+ */
 public final class SaslCredentials {
 
     private final SaslMechanism mechanism;
@@ -42,14 +45,14 @@ public final class SaslCredentials {
         this.logins = () -> new TokenClient(current);
     }
 
-    /** The credentials of a configured login. */
+    /** Creates the credentials from their configuration. */
     public static SaslCredentials of(ShardEnv env, NodeLogin login) {
         return login.tokens() != null ? new SaslCredentials(env, login.tokens())
                 : new SaslCredentials(login.mechanism(), requireNonNull(login.username()),
                         requireNonNull(login.password()), env.random().fork("login"));
     }
 
-    /** Starts a single login with SCRAM. */
+    /** Starts a single SCRAM authentication exchange. */
     public static SaslClient startScram(ScramHash hash, String username, ScramPassword password, RandomSource random) {
         return new ScramClient(hash, username, new SaltedPasswordCache(password), nonce(random));
     }
@@ -65,7 +68,7 @@ public final class SaslCredentials {
         return mechanism.mechanismName();
     }
 
-    /** Starts a login. */
+    /** Starts an authentication exchange. */
     public SaslClient start() {
         return logins.get();
     }

@@ -1,6 +1,9 @@
 package dev.seedlog.wire.sasl;
 
-/** A SASL message that is malformed, comes out of order or proves nothing. Its text contains no secrets. */
+/**
+ * Thrown when a SASL message is malformed, arrives out of order or fails verification. The exception message contains
+ * no secrets.
+ */
 public final class SaslException extends Exception {
 
     private static final long serialVersionUID = 1L;

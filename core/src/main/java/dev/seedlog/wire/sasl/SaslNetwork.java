@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A shard's network whose outgoing connections log in with SASL. {@link ConnectionHandler#onConnected()} is called
- * after the login; messages that were sent before have waited for it.
+ * A network decorator whose outgoing connections authenticate with SASL. {@link ConnectionHandler#onConnected()} is
+ * called after authentication succeeds; messages sent earlier are queued until then.
  */
 public final class SaslNetwork extends ForwardingNetwork {
 
@@ -38,7 +38,7 @@ public final class SaslNetwork extends ForwardingNetwork {
     }
 
     /**
-     * The environment of a client, whose connections use TLS and log in as configured.
+     * The environment of a client, whose connections use TLS and authenticate as configured.
      *
      * @throws dev.seedlog.env.NetworkException if the keys or certificates cannot be loaded
      */
@@ -51,12 +51,12 @@ public final class SaslNetwork extends ForwardingNetwork {
         return of(TlsNetwork.of(plain, tlsName), security.login());
     }
 
-    /** An environment whose connections log in with the credentials that are current when they are opened. */
+    /** An environment whose connections authenticate with the credentials that are current when they are opened. */
     public static ShardEnv of(ShardEnv env, Supplier<SaslCredentials> credentials) {
         return new SaslNetwork(env, credentials).in(env);
     }
 
-    /** An environment whose connections use this login; {@code env} itself if there is none. */
+    /** An environment whose connections use these credentials; {@code env} itself if {@code login} is null. */
     public static ShardEnv of(ShardEnv env, @Nullable NodeLogin login) {
         return login == null ? env : of(env, SaslCredentials.of(env, login));
     }

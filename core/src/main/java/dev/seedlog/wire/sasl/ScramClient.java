@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
-/** Logs in with SCRAM, and checks that the server knows the credential as well (RFC 5802). */
+/** The client side of SCRAM authentication. Also verifies that the server knows the credential (RFC 5802). */
 final class ScramClient implements SaslClient {
 
     /** About a millisecond of work. */

@@ -8,13 +8,13 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A SCRAM message: attributes such as {@code r=NONCE}, divided by commas (RFC 5802, section 7).
+ * A SCRAM message: attributes such as {@code r=NONCE}, separated by commas (RFC 5802, section 7).
  *
  * @param attributes the attributes in order
  */
 public record ScramMessage(List<String> attributes) {
 
-    /** The begin of a client's first message: no channel binding, and no other authorization identity. */
+    /** The start of a client's first message: no channel binding, and no other authorization identity. */
     public static final String HEADER = "n,,";
     /** The header in Base64, which the client repeats in its last message. */
     static final String HEADER_BASE64 = "biws";

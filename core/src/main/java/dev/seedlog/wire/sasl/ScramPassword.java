@@ -1,6 +1,6 @@
 package dev.seedlog.wire.sasl;
 
-/** The password of a SCRAM user. Servers never see it, but only keys that are derived from its salted form. */
+/** The password of a SCRAM user. Servers never see the password, only keys derived from its salted form. */
 @FunctionalInterface
 public interface ScramPassword {
 

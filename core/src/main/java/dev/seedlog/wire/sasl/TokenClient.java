@@ -4,7 +4,7 @@ import dev.seedlog.base.Nanos;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Logs in with OAUTHBEARER (RFC 7628). */
+/** The client side of SASL/OAUTHBEARER authentication (RFC 7628). */
 final class TokenClient implements SaslClient {
 
     private static final long PAUSE_NANOS = Nanos.ofMillis(20);

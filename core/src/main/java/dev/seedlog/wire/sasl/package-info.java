@@ -1,6 +1,6 @@
 /**
- * SASL mechanisms (RFC 4422) without their transport: the messages and keys of SCRAM, which clients and servers share,
- * and the client side of each mechanism, with which nodes log in to each other.
+ * SASL mechanisms (RFC 4422). Contains the SCRAM message format and key derivation, which both clients and servers use,
+ * and the client side of each mechanism, which nodes use to authenticate to each other.
  */
 @NullMarked
 package dev.seedlog.wire.sasl;
