@@ -2,7 +2,7 @@ package dev.seedlog.share;
 
 import org.jspecify.annotations.Nullable;
 
-/** A member's verdict on a record. The order is that of the numbers in requests. */
+/** How a share group member acknowledges a record. The ordinals match the ids used in requests. */
 public enum AcknowledgeType {
     /** The member found no record at the offset. */
     GAP,

@@ -3,18 +3,18 @@ package dev.seedlog.share;
 import java.util.List;
 
 /**
- * A member's verdict on consecutive offsets.
+ * A share group member's acknowledgement of a range of consecutive offsets.
  *
  * @param lastOffset inclusive
  */
 public record Acknowledgement(long firstOffset, long lastOffset, AcknowledgeType type) {
 
     /**
-     * Appends one acknowledgement batch of a request to those before it in the same partition.
+     * Appends one acknowledgement batch of a request to the earlier acknowledgements for the same partition.
      *
      * @param typeIds one type for all offsets, or one for each
      * @param mayRenew whether the request has IsRenewAck
-     * @return false if the batch is malformed, or begins before the end of the previous one
+     * @return false if the batch is malformed, or starts before the end of the previous batch
      */
     public static boolean append(List<Acknowledgement> to, long firstOffset, long lastOffset, List<Byte> typeIds,
             boolean mayRenew) {

@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Locks the records of one share partition for one fetch. The caller reads the log from {@link
- * InFlightRecords#nextOffset} on, and offers batch after batch until the acquisition is complete.
+ * Acquires (locks) records from one share partition for one ShareFetch. The caller reads the log starting at
+ * {@link InFlightRecords#nextOffset}, and offers one batch at a time until the acquisition is complete.
  *
- * <p>A poison record ends each member that gets it, and its neighbours would use up their deliveries with it. So
- * records that were delivered often are acquired apart from others, in sets that halve with each attempt. The last
- * attempt has a single record.
+ * <p>A poison record crashes every consumer that receives it, so the records delivered along with it would also exhaust
+ * their delivery attempts. To isolate a poison record, records with a high delivery count are acquired separately from
+ * other records, in sets that halve in size with each attempt. The last attempt delivers a single record.
  */
 public final class Acquisition {
 
     /**
-     * A larger batch is acquired in parts. Each offset can get a state of its own, and the whole state must fit into
-     * one record of {@code __share_group_state}. No group can set a higher limit of locks.
+     * A larger batch is acquired in parts, because each offset may get its own state and the entire state must fit into
+     * one {@code __share_group_state} record. No group can configure a record lock limit above this value.
      */
     private static final int MAX_NEW_OFFSETS_OF_BATCH = 10_000;
 
@@ -31,9 +31,9 @@ public final class Acquisition {
     private long position;
     private boolean isStopped;
 
-    /** The meaning of the limit of records (KIP-1206). The order is that of the numbers in requests. */
+    /** How strictly the record limit of a fetch applies (KIP-1206). The ordinals match the ids used in requests. */
     public enum Mode {
-        /** The last batch is acquired whole, unless it is huge. */
+        /** The last batch is acquired in full even if that exceeds the limit, unless the batch is very large. */
         BATCH_OPTIMIZED,
         /** The limit is exact. */
         RECORD_LIMIT
@@ -42,12 +42,12 @@ public final class Acquisition {
     /**
      * The number of records that a fetch asks for.
      *
-     * @param batchSize the number of records from which a run of acquired ones is divided, at the end of a batch
+     * @param batchSize once a range of acquired records reaches this size, it is split at the next batch boundary
      */
     public record Limit(int maxRecords, int batchSize, Mode mode) {
     }
 
-    /** Begins at the next offset of a share partition. */
+    /** Starts at the share partition's first available offset. */
     public Acquisition(InFlightRecords records, DeliveryRules rules, String memberId, Limit limit, long nowNanos) {
         this.records = records;
         this.rules = rules;
@@ -59,7 +59,7 @@ public final class Acquisition {
         this.position = records.nextOffset(rules);
     }
 
-    /** Whether no further batch has anything for this fetch. */
+    /** Whether this fetch can acquire nothing from later batches. */
     public boolean isComplete() {
         return isStopped || count >= maxRecords || records.nextOffset(position, rules) == InFlightRecords.NONE;
     }

@@ -10,7 +10,7 @@ import dev.seedlog.wire.message.DeleteShareGroupStateResponse.DeleteStateResult;
 import dev.seedlog.wire.message.DeleteShareGroupStateResponse.PartitionResult;
 import java.util.List;
 
-/** DeleteShareGroupState, with which the group coordinator deletes a state. */
+/** The DeleteShareGroupState API, which the group coordinator uses to delete a share partition's state. */
 final class DeleteStateApi extends StateApi<DeleteShareGroupStateRequest, DeleteShareGroupStateResponse> {
 
     DeleteStateApi() {

@@ -3,10 +3,10 @@ package dev.seedlog.share;
 import dev.seedlog.base.Nanos;
 
 /**
- * The settings of a share group that decide the fate of its records.
+ * The share group settings that control how records are locked, redelivered and archived.
  *
  * @param deliveryLimit {@code share.delivery.count.limit}
- * @param maxLocks {@code share.partition.max.record.locks}: the distance that new records may have from the start
+ * @param maxLocks {@code share.partition.max.record.locks}: how far beyond the start offset new records may be acquired
  * @param lockDurationMs {@code share.record.lock.duration.ms}
  * @param mayRenew {@code share.renew.acknowledge.enable}
  * @param hasDeadLetters whether records that fail go to a dead-letter topic before they are archived
@@ -14,7 +14,7 @@ import dev.seedlog.base.Nanos;
 public record DeliveryRules(int deliveryLimit, int maxLocks, int lockDurationMs, boolean mayRenew,
         boolean hasDeadLetters) {
 
-    /** The time at which a lock expires that begins now. */
+    /** The expiry time of a lock that is acquired now. */
     long lockDeadlineNanos(long nowNanos) {
         return nowNanos + Nanos.ofMillis(lockDurationMs);
     }
@@ -24,7 +24,7 @@ public record DeliveryRules(int deliveryLimit, int maxLocks, int lockDurationMs,
         return hasDeadLetters ? RecordState.ARCHIVING : RecordState.ARCHIVED;
     }
 
-    /** Whether a record that was delivered so often may be a poison record, which ends each member that gets it. */
+    /** Whether this delivery count suggests a poison record, which crashes every consumer that receives it. */
     boolean isSuspect(int deliveryCount) {
         return deliveryCount >= Math.max(2, (deliveryLimit + 1) / 2);
     }

@@ -9,8 +9,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a share partition that are being delivered. A consumer group needs one offset for each partition. A
- * queue needs more, because its members finish their records in any order. So the leader keeps a window:
+ * Tracks the delivery state of a share partition's in-flight records. A consumer group needs only one offset per
+ * partition, but share group members finish their records in any order, so the partition leader keeps per-record state
+ * for a sliding window of offsets:
  *
  * <pre>
  *    done | 7         8..9           10..12      13                | not delivered yet
@@ -19,21 +20,25 @@ import org.jspecify.annotations.Nullable;
  *         ^ start offset                                           ^ end offset
  * </pre>
  *
- * <p>An {@link Acquisition} locks records for a member and raises their delivery count. The member accepts, releases or
- * rejects them. A lock that expires counts as a release. A released record at the delivery limit is archived. The
- * start advances over the records that are done, and the window has a maximum length. So one slow record stops the
- * partition at last, and the state stays small.
+ * <p>An {@link Acquisition} locks records for a member and increments their delivery counts. The member then accepts,
+ * releases or rejects each record. An expired lock counts as a release. A released record that has reached the delivery
+ * limit is archived. The start offset advances past records that are done (acknowledged or archived). The window has a
+ * maximum length, which keeps the state small but means that one slow record eventually stalls the partition.
  *
- * <p>Locks are not stored, and all other changes are. A change takes effect here at once and gets a number. The caller
- * writes all {@link #unwritten} changes, one write at a time, and confirms an acknowledgement when its change is
- * {@link #written}. Nothing is ever rolled back: after a fenced write, the caller drops this object and reads the
- * state again. Kafka's rollbacks have raced with timeouts and with the log start (KAFKA-19476).
+ * <p>Every change except a lock is persisted. A change takes effect in memory immediately and gets a sequence number.
+ * The caller persists the {@link #unwritten} changes, one write at a time, and confirms an acknowledgement to the
+ * member once the corresponding change is {@link #written}. Changes are never rolled back: if a write is fenced, the
+ * caller discards this object and reloads the state. In Kafka, rollbacks have raced with timeouts and with changes to
+ * the log start offset (KAFKA-19476).
  *
  * <p>Invariants:
+ *
  * <ul>
- * <li>A record has at most one lock, and a record that is done stays done.
- * <li>A record is acquired again only after its release is stored. So a new leader repeats at most one delivery count.
- * <li>New records are acquired only within {@code maxLocks} of the stored start, or up to the end of such a batch.
+ *   <li>A record has at most one lock, and a record that is done stays done.
+ *   <li>A record is acquired again only after its release has been persisted, so a leader change loses at most one
+ *       increment of the record's delivery count.
+ *   <li>New records are acquired only within {@code maxLocks} of the persisted start offset, or up to the end of a
+ *       batch that starts within that distance.
  * </ul>
  */
 public final class InFlightRecords {
@@ -47,7 +52,7 @@ public final class InFlightRecords {
     private long writtenStartOffset;
 
     /**
-     * A write of all changes up to one.
+     * A write to the share coordinator that covers all changes up to and including the number {@code change}.
      *
      * @param deliveryCompleteCount the number of records from the start offset on that are done
      */
@@ -55,7 +60,7 @@ public final class InFlightRecords {
     }
 
     /**
-     * Records that wait for the dead-letter topic.
+     * A range of records that is waiting to be written to the dead-letter topic.
      *
      * @param isRejected whether a member has rejected them; otherwise they have reached the delivery limit
      */

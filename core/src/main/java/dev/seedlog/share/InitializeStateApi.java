@@ -10,7 +10,7 @@ import dev.seedlog.wire.message.InitializeShareGroupStateResponse.InitializeStat
 import dev.seedlog.wire.message.InitializeShareGroupStateResponse.PartitionResult;
 import java.util.List;
 
-/** InitializeShareGroupState, with which the group coordinator creates or resets a state. */
+/** The InitializeShareGroupState API, which the group coordinator uses to create or reset a share partition. */
 final class InitializeStateApi extends StateApi<InitializeShareGroupStateRequest, InitializeShareGroupStateResponse> {
 
     InitializeStateApi() {

@@ -3,7 +3,10 @@ package dev.seedlog.share;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The ranges that cover all offsets from a start to an end, without gaps. A change costs their number at most. */
+/**
+ * A sorted list of in-flight ranges that covers every offset from the start offset to the end offset, without gaps. An
+ * update takes at most linear time in the number of ranges.
+ */
 final class OffsetRanges {
 
     private final ArrayList<InFlightRange> ranges = new ArrayList<>(0);
@@ -46,7 +49,7 @@ final class OffsetRanges {
         return ranges.subList(from, splitAt(lastOffset + 1));
     }
 
-    /** Returns the index of the range that now begins at an offset. */
+    /** Returns the index of the range that now starts at an offset. */
     private int splitAt(long offset) {
         int index = indexOf(offset);
         if (index < ranges.size() && ranges.get(index).firstOffset < offset) {

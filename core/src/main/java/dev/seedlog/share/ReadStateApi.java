@@ -12,7 +12,7 @@ import dev.seedlog.wire.message.ReadShareGroupStateResponse.PartitionResult;
 import dev.seedlog.wire.message.ReadShareGroupStateResponse.ReadStateResult;
 import java.util.List;
 
-/** ReadShareGroupState, with which a leader loads a state. */
+/** The ReadShareGroupState API, which a partition leader uses to load a share partition's state. */
 final class ReadStateApi extends StateApi<ReadShareGroupStateRequest, ReadShareGroupStateResponse> {
 
     ReadStateApi() {

@@ -1,6 +1,6 @@
 package dev.seedlog.share;
 
-/** The state of a record in a share partition. The order is that of the numbers in Kafka's messages and records. */
+/** The state of a record in a share partition. The ordinals match the ids in Kafka's messages and records. */
 public enum RecordState {
     /** A member can acquire the record. */
     AVAILABLE,

@@ -22,13 +22,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The share coordinator: the states of the share partitions in one partition of {@code __share_group_state}.
+ * The share coordinator's state machine. It holds the state of every share partition that maps to one partition of
+ * {@code __share_group_state}.
  *
- * <p>That topic is not compacted, because a state consists of a snapshot and all later updates. Instead, a key gets a
- * new snapshot after some updates or some time, and the log is deleted below the oldest snapshot that still counts.
+ * <p>That topic is not compacted, because a share partition's state consists of a snapshot plus all later updates.
+ * Instead, the coordinator writes a new snapshot for a share partition after a number of updates or a period of time,
+ * and the log is deleted below the oldest snapshot that is still needed.
  *
- * <p>Two epochs fence stale writers. A leader announces its leader epoch when it reads the state, and earlier leaders
- * can no longer write. A reset of the offsets raises the state epoch, so the current leader must read again.
+ * <p>Two epochs fence stale writers. A partition leader sends its leader epoch when it reads the state, after which
+ * earlier leaders can no longer write. An offset reset increases the state epoch, so the current leader must read the
+ * state again.
  */
 public final class ShareMachine implements CoordinatorMachine<ShareRecord> {
 
@@ -43,7 +46,7 @@ public final class ShareMachine implements CoordinatorMachine<ShareRecord> {
     private final Map<SharePartitionKey, Entry> entries = new LinkedHashMap<>();
     private final MachineTimers<ShareRecord> timers = new MachineTimers<>();
 
-    /** A state with the position of its snapshot, and the number of updates since. */
+    /** A share partition's state, with the offset of its latest snapshot and the number of updates since then. */
     private record Entry(ShareState state, int snapshotEpoch, long snapshotOffset, long createTimestampMs,
             long writeTimestampMs, int updates) {
     }
@@ -258,7 +261,10 @@ public final class ShareMachine implements CoordinatorMachine<ShareRecord> {
                 intervalNanos, this::snapshotColdStates));
     }
 
-    /** An idle key would keep the whole log. Its snapshot is written again if that frees more than it adds. */
+    /**
+     * The old snapshot of an idle share partition would prevent the log from being pruned. Such snapshots are rewritten
+     * if that frees more records than it adds.
+     */
     private void snapshotColdStates(DecisionBuilder<ShareRecord> decision) {
         DecisionPoint at = decision.at();
         if (at.nextOffset() - firstNeededOffset(at) > 2L * entries.size()) {

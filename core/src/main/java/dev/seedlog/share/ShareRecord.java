@@ -6,7 +6,7 @@ public sealed interface ShareRecord {
     SharePartitionKey key();
 
     /**
-     * The whole state.
+     * The complete state of a share partition.
      *
      * @param snapshotEpoch counts the snapshots of the key
      * @param createTimestampMs the time at which the state last changed, as far as snapshots show it
@@ -15,11 +15,11 @@ public sealed interface ShareRecord {
             long writeTimestampMs) implements ShareRecord {
     }
 
-    /** A change since the snapshot with this epoch. */
+    /** An incremental change on top of the snapshot with the given epoch. */
     record Update(SharePartitionKey key, int snapshotEpoch, ShareState change) implements ShareRecord {
     }
 
-    /** The state is deleted. */
+    /** Deletes the state of a share partition. */
     record Tombstone(SharePartitionKey key) implements ShareRecord {
     }
 }

@@ -3,13 +3,14 @@ package dev.seedlog.share;
 import java.util.List;
 
 /**
- * The durable state of a share partition, or a change of it. Each number is {@link #UNSET} where it is unknown.
+ * The durable state of a share partition, or a change to that state. Unknown numeric fields are {@link #UNSET}.
  *
  * @param stateEpoch the group epoch at which the state was initialized or reset; it fences a leader with older state
  * @param leaderEpoch the epoch of the last leader that has read the state; it fences earlier leaders
- * @param startOffset all records below it are done; unset until a leader applies {@code share.auto.offset.reset}
+ * @param startOffset all records below this offset are done (acknowledged or archived); unset until a leader applies
+ *     {@code share.auto.offset.reset}
  * @param deliveryCompleteCount the number of records from the start offset on that are done too (KIP-1226)
- * @param batches the records from the start offset on that were delivered; a change has only the changed ones
+ * @param batches the records from the start offset on that were delivered; a change lists only the ranges that changed
  */
 public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
         List<StateBatch> batches) {
@@ -29,7 +30,7 @@ public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, int 
         return ofLeader(leaderEpoch, UNSET);
     }
 
-    /** The same for a read by a leader, with the offset at which its epoch begins in place of the start offset. */
+    /** The change for a leader's read. The start offset field carries the start offset of the leader's epoch. */
     public static ShareState ofLeader(int leaderEpoch, long epochStartOffset) {
         return new ShareState(UNSET, leaderEpoch, epochStartOffset, UNSET, List.of());
     }

@@ -12,8 +12,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One of the five APIs of the share coordinator. Each request has a group and a list of partitions, and each response
- * a result for every partition. This class converts both to {@link StateItem}s, so one client and one handler serve
+ * Base class for the five share coordinator APIs. Each request has a group and a list of partitions, and each response
+ * has a result for every partition. This class converts both to {@link StateItem}s, so one client and one handler serve
  * all five.
  *
  * @param <Q> the request's type

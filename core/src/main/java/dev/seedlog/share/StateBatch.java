@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * The stored state of consecutive offsets.
+ * The persisted delivery state and delivery count of a range of consecutive offsets.
  *
  * @param lastOffset inclusive
  */

@@ -10,7 +10,10 @@ import dev.seedlog.wire.message.ReadShareGroupStateSummaryResponse.PartitionResu
 import dev.seedlog.wire.message.ReadShareGroupStateSummaryResponse.ReadStateSummaryResult;
 import java.util.List;
 
-/** ReadShareGroupStateSummary, which returns a state without its batches. Version 1 has what the lag needs. */
+/**
+ * The ReadShareGroupStateSummary API, which returns a share partition's state without the state batches. Version 1 adds
+ * the delivery complete count, which is needed to compute the lag.
+ */
 final class StateSummaryApi extends StateApi<ReadShareGroupStateSummaryRequest, ReadShareGroupStateSummaryResponse> {
 
     StateSummaryApi() {

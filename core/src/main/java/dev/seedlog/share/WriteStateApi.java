@@ -10,7 +10,10 @@ import dev.seedlog.wire.message.WriteShareGroupStateResponse.PartitionResult;
 import dev.seedlog.wire.message.WriteShareGroupStateResponse.WriteStateResult;
 import java.util.List;
 
-/** WriteShareGroupState, with which a leader stores changes. Version 1 has the DeliveryCompleteCount (KIP-1226). */
+/**
+ * The WriteShareGroupState API, which a partition leader uses to persist changes to a share partition. Version 1 adds
+ * DeliveryCompleteCount (KIP-1226).
+ */
 final class WriteStateApi extends StateApi<WriteShareGroupStateRequest, WriteShareGroupStateResponse> {
 
     WriteStateApi() {

@@ -1,15 +1,19 @@
 /**
- * The delivery state of share groups (KIP-932), which make a topic a work queue. Three parties serve such a group:
+ * Tracks record delivery for share groups (KIP-932), which consume a topic as a work queue. Three components serve a
+ * share group:
  *
  * <ul>
- * <li>The group coordinator assigns partitions, and may give one to several members ({@code group.share}).
- * <li>The leader of a partition locks single records for the members. {@link dev.seedlog.share.InFlightRecords} has
- * its rules; begin there.
- * <li>The share coordinator stores the results, so that the next leader continues with them. {@link
- * dev.seedlog.share.ShareMachine} is that coordinator, and {@link dev.seedlog.share.StateApi} has its requests.
+ *   <li>The group coordinator assigns partitions, and may assign the same partition to several members
+ *       ({@code group.share}).
+ *   <li>The partition leader locks individual records for members. {@link dev.seedlog.share.InFlightRecords} implements
+ *       the rules; start reading there.
+ *   <li>The share coordinator persists the delivery state, so that the next leader can resume from it.
+ *       {@link dev.seedlog.share.ShareMachine} implements the coordinator, and {@link dev.seedlog.share.StateApi}
+ *       defines its requests.
  * </ul>
  *
- * <p>This package has no clock, disk or network. {@code server.share} connects it with sessions and logs.
+ * <p>This package does not access the clock, the disk or the network. {@code server.share} connects it to share
+ * sessions and logs.
  */
 @NullMarked
 package dev.seedlog.share;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 
-/** Recognizes the batches of aborted transactions, in the order of the log. */
+/** Identifies the batches that belong to aborted transactions. Batches must be checked in log order. */
 final class AbortedBatches {
 
     private final PriorityQueue<AbortedTransaction> coming =
             new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-    /** The offset of the abort marker for each producer whose aborted transaction has begun. */
+    /** The offset of the abort marker for each producer whose aborted transaction has started. */
     private final Map<Long, Long> markers = new LinkedHashMap<>();
 
     AbortedBatches(List<AbortedTransaction> aborted) {

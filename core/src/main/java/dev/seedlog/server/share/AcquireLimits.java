@@ -3,11 +3,11 @@ package dev.seedlog.server.share;
 import dev.seedlog.share.Acquisition;
 
 /**
- * The room in the response of a share fetch.
+ * The remaining capacity of a ShareFetch response.
  *
  * @param minBytes nothing is acquired before the partitions have this many bytes together
  * @param isEmpty whether the response has no records yet, so that its first batch may exceed {@code maxBytes}
- * @param heapBytes the memory of the records that it has
+ * @param heapBytes the heap memory used by the records already in the response
  */
 record AcquireLimits(Acquisition.Limit records, int maxBytes, int minBytes, boolean isEmpty, long heapBytes) {
 
@@ -19,7 +19,7 @@ record AcquireLimits(Acquisition.Limit records, int maxBytes, int minBytes, bool
         return new AcquireLimits(records, maxBytes, value, isEmpty, heapBytes);
     }
 
-    /** The room after some batches. */
+    /** The capacity that remains after these batches are added. */
     AcquireLimits minus(AcquiredBatches batches) {
         int maxRecords = (int) Math.max(0, records.maxRecords() - batches.count());
         return new AcquireLimits(new Acquisition.Limit(maxRecords, records.batchSize(), records.mode()),

@@ -9,8 +9,8 @@ import java.util.List;
  * The result of a share fetch for one partition.
  *
  * @param region the batches from the first to the last acquired record; the receiver releases it
- * @param heapBytes the memory that the region keeps
- * @param acquired the offsets that the member holds
+ * @param heapBytes the memory that the region retains
+ * @param acquired the offsets that the member has acquired
  */
 record AcquiredBatches(TopicPartitionId id, FileRegion region, int heapBytes, List<StateBatch> acquired) {
 

@@ -15,11 +15,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires the next records of a share partition. It reads the log as a Fetch does, offers the batches to an {@link
- * Acquisition}, and returns the part of the file that has the acquired records.
+ * Acquires the next records of a share partition. Reads the log in the same way as a regular Fetch, offers the batches
+ * to an {@link Acquisition}, and returns the file region that contains the acquired records.
  *
- * <p>An offset that is skipped is never delivered, and a damaged header could suggest that. So a gap after a batch
- * counts only in a compacted log, and a marker only with its checksum.
+ * <p>A skipped offset is never delivered, so a corrupt batch header must not cause offsets to be skipped. An offset gap
+ * after a batch is therefore trusted only in a compacted log, and a transaction marker is trusted only if its checksum
+ * is valid.
  */
 final class BatchAcquirer {
 
@@ -30,9 +31,9 @@ final class BatchAcquirer {
     private final ShareContext context;
     private final BatchHeaders headers = new BatchHeaders();
 
-    /** The next step for a subscriber after a read. */
+    /** What a share session should do with a partition after a read. */
     enum Next {
-        /** The partition may have more at once. */
+        /** More records may be available immediately. */
         READ_AGAIN,
         /** The partition wakes the subscriber. */
         PARK,

@@ -6,13 +6,13 @@ import dev.seedlog.record.RecordBatch;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads the headers of the complete batches in a region. The records stay in the file. Small batches are read many at
- * a time, because a system call for each would cost more than the copy.
+ * Iterates over the headers of the complete batches in a file region, without loading the entire region. Small batches
+ * are read many at a time, because one system call per batch would cost more than copying their records.
  */
 final class BatchHeaders {
 
     private static final int WINDOW_BYTES = 16 * 1024;
-    /** A read has at least the whole batch if that is a marker. */
+    /** Large enough for a single read to cover an entire transaction marker batch. */
     private static final int MIN_READ_BYTES = 256;
     private static final int MAX_SMALL_BATCH_BYTES = 2 * 1024;
 
@@ -23,7 +23,7 @@ final class BatchHeaders {
     private int position;
     private int nextPosition;
 
-    /** Begins at the start of another region. */
+    /** Resets the position to the start of a new region. */
     void rewind() {
         windowPosition = 0;
         windowBytes = 0;
@@ -32,9 +32,9 @@ final class BatchHeaders {
     }
 
     /**
-     * Moves to the next batch.
+     * Advances to the next batch.
      *
-     * @return false if the region has no further complete batch
+     * @return false if the region has no more complete batches
      * @throws DiskException if the region cannot be read
      */
     boolean next(FileRegion region) {

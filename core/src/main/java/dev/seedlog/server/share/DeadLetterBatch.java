@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one batch for a dead-letter topic (KIP-1191). Each of its records names a source record in its headers, and
- * may have that record's key and value.
+ * Builds one batch for a dead-letter topic (KIP-1191). Each dead-letter record identifies the source record in its
+ * headers, and optionally includes a copy of the source record's key and value.
  */
 final class DeadLetterBatch {
 
@@ -50,7 +50,7 @@ final class DeadLetterBatch {
      * Adds the offsets that the batches cover, with their keys and values, as far as they fit.
      *
      * @return the work of decoding
-     * @throws BadBatchException if a batch is damaged, or if the codecs lack memory
+     * @throws BadBatchException if a batch is corrupt, or if the codecs have too little memory
      */
     long addCopies(BufferSlice batches) {
         BatchCursor cursor = new BatchCursor().wrap(batches.buffer(), batches.offset(), batches.lengthBytes());

@@ -13,8 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topic that a group names for its dead letters. A broker writes to it with its own permissions, so the topic must
- * have the broker's prefix, and must have agreed in its settings.
+ * The dead-letter topic that a share group has configured. The broker writes to the topic with its own permissions, so
+ * two safeguards apply: the topic name must start with the broker's {@code errors.deadletterqueue.topic.name.prefix},
+ * and the topic must opt in with {@code errors.deadletterqueue.group.enable}.
  */
 record DeadLetterTopic(String name, Config broker, BrokerShard shard) {
 

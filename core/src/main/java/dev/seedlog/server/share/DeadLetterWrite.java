@@ -26,11 +26,12 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Writes one batch of records that have failed to the dead-letter topic of their group (KIP-1191). Their state is
- * stored as ARCHIVING before, so a new leader writes them again: the topic gets each at least once.
+ * Writes one batch of failed records to the share group's dead-letter topic (KIP-1191). The records are first persisted
+ * in the ARCHIVING state, so a new leader repeats an unfinished write, and the topic receives each record at least
+ * once.
  *
- * <p>An error that passes, such as a failover, is retried without a limit. After any other, the records are archived
- * without a dead letter, and the group goes on. They stay in their own topic.
+ * <p>Transient errors, such as a failover, are retried indefinitely. After any other error, the records are archived
+ * without being written to the dead-letter topic, and the group continues. The records remain in the source topic.
  */
 final class DeadLetterWrite {
 
@@ -50,7 +51,10 @@ final class DeadLetterWrite {
     private int sizeBytes;
     private boolean isCancelled;
 
-    /** Begins in the next turn. {@code onArchivable} receives the last offset that needs no further write. */
+    /**
+     * Starts the write in the next event loop iteration. {@code onArchivable} receives the last offset that no longer
+     * needs to be written.
+     */
     DeadLetterWrite(ShareContext context, SharePartition partition, InFlightRecords.DeadLetters letters,
             LongConsumer onArchivable) {
         this.context = context;
@@ -126,7 +130,10 @@ final class DeadLetterWrite {
         }
     }
 
-    /** Returns false if the source cannot be read now. A deleted or damaged record gets a letter without a copy. */
+    /**
+     * Returns false if the source log cannot be read now. For a deleted or corrupt record, the dead-letter record has
+     * no key or value.
+     */
     private boolean fill(DeadLetterBatch batch) {
         long logStartOffset = partition.leader().log().tiers().startOffset();
         if (!partition.settings().copiesDeadLetters() || letters.firstOffset() < logStartOffset) {

@@ -17,7 +17,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.MutableInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the messages of share sessions about the partitions of this shard. */
+/** Handles the messages that share sessions send to this shard to acquire and acknowledge its partitions' records. */
 final class PartitionSide {
 
     private final PartitionLookup lookup;

@@ -7,11 +7,12 @@ import java.util.BitSet;
 import java.util.stream.LongStream;
 
 /**
- * Collects the records of one ShareFetch. A Fetch reads on all shards at once, and drops what exceeds its limits. That
- * would lock records for a member that never gets them. So this class asks one shard at a time, with the room that is
- * left. It asks only shards that may have records, and begins with another one each time.
+ * Collects the records for one ShareFetch. A regular Fetch reads from all shards concurrently and discards whatever
+ * exceeds the response limits. For a ShareFetch, that would lock records that the member never receives. This class
+ * therefore queries one shard at a time, passing on the remaining response capacity. It queries only shards that may
+ * have records, and rotates the starting shard from one request to the next.
  *
- * <p>The fetch is complete when it has records and no further shard has any, when all partitions have an error, or
+ * <p>The fetch completes when it has records and no remaining shard has any, when all partitions have an error, or
  * after max_wait_ms.
  */
 final class PendingShareFetch {
@@ -68,7 +69,7 @@ final class PendingShareFetch {
     void stop() {
         if (patience != Patience.STOPPED) {
             patience = Patience.STOPPED;
-            // An expiry before the current shard replies would ask further shards, which no longer have the session.
+            // An expiry before the current shard replies would ask more shards, which no longer have the session.
             wait.stop();
             advance();
         }

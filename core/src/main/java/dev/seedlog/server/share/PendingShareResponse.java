@@ -45,7 +45,7 @@ final class PendingShareResponse {
         }
     }
 
-    /** Begins with one part, which the handler completes when it has added the others. */
+    /** Starts with one part, which the handler completes when it has added the others. */
     PendingShareResponse(RequestContext context, BrokerShard shard, int lockDurationMs) {
         this.context = context;
         this.shard = shard;

@@ -8,9 +8,9 @@ import dev.seedlog.server.service.BrokerShard;
 import dev.seedlog.server.service.ShareStateClient;
 
 /**
- * The parts of one shard that its share partitions use.
+ * The services of a shard that its share partitions depend on.
  *
- * @param warnings limits the log lines that clients can cause
+ * @param warnings rate-limits the log lines that clients can trigger
  */
 record ShareContext(BrokerShard shard, DynamicGroupConfig settings, ShareStateClient states, PartitionReader reader,
         ShareMetrics metrics, RepeatedEvents warnings) {

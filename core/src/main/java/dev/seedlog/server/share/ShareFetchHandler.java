@@ -32,11 +32,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles ShareFetch and ShareAcknowledge, each in versions 1 and 2. Version 2 has the acquire mode (KIP-1206), and
- * renews locks (KIP-1222).
+ * Handles versions 1 and 2 of ShareFetch and ShareAcknowledge. Version 2 adds the acquire mode (KIP-1206) and lock
+ * renewal (KIP-1222).
  *
- * <p>A session is on the shard of the connection that has opened it. Clients keep that connection, so their requests
- * need no routing. A request on another connection is offered to each shard in turn.
+ * <p>A share session lives on the shard of the connection that opened it. Clients normally keep using that connection,
+ * so their requests need no routing. A request that arrives on a different connection is offered to one shard after
+ * another until the session is found.
  */
 final class ShareFetchHandler {
 

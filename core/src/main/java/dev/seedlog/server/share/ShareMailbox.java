@@ -6,8 +6,9 @@ import dev.seedlog.server.shard.ShardMailbox;
 import java.util.ArrayDeque;
 
 /**
- * Delivers {@link ShareMessage}s. One for this shard waits in a queue until its sender has returned. So completing one
- * request never runs inside the work of another (KAFKA-20505).
+ * Delivers {@link ShareMessage}s between shards or within a shard. A message for the local shard is queued until the
+ * sending code has returned, so that one request is never completed in the middle of processing another request
+ * (KAFKA-20505).
  */
 final class ShareMailbox {
 
@@ -52,7 +53,10 @@ final class ShareMailbox {
         shards.sendToOthers(message);
     }
 
-    /** Delivers the queued messages now, which saves a turn. The caller is not in the middle of a change. */
+    /**
+     * Delivers the queued messages now instead of in the next event loop iteration. The caller must not be in the
+     * middle of a state change.
+     */
     void deliver() {
         if (isDelivering) {
             return;

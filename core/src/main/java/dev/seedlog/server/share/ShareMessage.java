@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** A message between the shard of a share session and a shard of its partitions. These may be the same. */
+/**
+ * A message between the shard that holds a share session and a shard that hosts some of the session's partitions. The
+ * two may be the same shard.
+ */
 sealed interface ShareMessage extends ShardMessage {
 
-    /** A message to the shard of partitions. */
+    /** A message to the shard that hosts the partitions. */
     sealed interface ToPartitions extends ShareMessage {
     }
 
@@ -20,7 +23,7 @@ sealed interface ShareMessage extends ShardMessage {
             implements ToPartitions {
     }
 
-    /** Ends a session. One that its member has opened again leaves the locks to its successor. */
+    /** Closes a session. If the member has opened a replacement session, the new session inherits the locks. */
     record Close(long sessionId, boolean releasesLocks) implements ToPartitions {
     }
 
@@ -38,15 +41,15 @@ sealed interface ShareMessage extends ShardMessage {
             implements ToPartitions {
     }
 
-    /** The acknowledgements are stored, except for those with an error. */
+    /** Reports that the acknowledgements were persisted, except for the partitions listed in {@code errors}. */
     record Acknowledged(long callId, Map<TopicPartitionId, Rejection> errors) implements ShareMessage {
     }
 
     /**
      * The records that a shard has acquired.
      *
-     * @param waitingBytes the size of the records that were not acquired, because they are less than min_bytes
-     * @param hasMore whether another {@link Acquire} may succeed at once; otherwise the shard sends {@link Ready}
+     * @param waitingBytes the size of the records that were not acquired, because they total less than min_bytes
+     * @param hasMore whether another {@link Acquire} may succeed immediately; otherwise the shard sends {@link Ready}
      * @param isIdle whether the next request can skip the shard, unless it sends {@link Ready}
      */
     record Acquired(long callId, long sessionId, List<AcquiredBatches> batches, Map<TopicPartitionId, Rejection> errors,
@@ -57,11 +60,11 @@ sealed interface ShareMessage extends ShardMessage {
         }
     }
 
-    /** A partition of a session may have records, or an error. */
+    /** Notifies a session that one of its partitions may have records or an error. */
     record Ready(long sessionId) implements ShareMessage {
     }
 
-    /** A member has opened a session on the sender, which replaces one that it has on the receiver. */
+    /** A member opened a session on the sending shard, replacing any session that it has on the receiving shard. */
     record Opened(ShareSession.Key key) implements ShareMessage {
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Counts the work of a shard for share groups, under Kafka's names. */
+/** A shard's share group metrics, reported under Kafka's metric names. */
 final class ShareMetrics {
 
     private static final String DOMAIN = "kafka.server";

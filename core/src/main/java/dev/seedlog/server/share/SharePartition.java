@@ -27,14 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One partition of one share group, at its leader. It connects the {@link InFlightRecords} with the clock, the log and
- * the share coordinator. It exists for one leader epoch, while a session has it or while it has locks or changes.
+ * The leader's in-memory state for one partition of one share group. Connects the {@link InFlightRecords} to the clock,
+ * the log and the share coordinator. An instance lasts for at most one leader epoch, and stays loaded while a session
+ * includes the partition or while there are locks or unwritten changes.
  *
- * <p>Unloading is always safe: it loses locks, and changes that no member has seen confirmed. So that is the reaction
- * to a new epoch, to a fenced write, and to a lack of memory.
+ * <p>Unloading is always safe, because it loses only locks and changes that have not been confirmed to any member. The
+ * partition is therefore unloaded when the leader epoch changes, when a write is fenced, and when memory is low.
  *
- * <p>An operator may have reset the offsets while an idle session kept this object. So a new session gets no records
- * before the share coordinator has confirmed the state.
+ * <p>An operator may have reset the group's offsets while an idle session kept this object loaded. A new session
+ * therefore gets no records until the share coordinator has confirmed that the state is still current.
  */
 final class SharePartition implements Waiter, MemoryAccount.Owner {
 
@@ -53,7 +54,7 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
     private final Timer lockTimer;
     private final long createdNanos;
     private final Runnable onUnloaded;
-    /** The subscribers that wait for records, in the order in which they began to. */
+    /** The subscribers that are waiting for records, in the order in which they started to wait. */
     private final Set<Subscriber> parked = new LinkedHashSet<>();
     private int subscriberCount;
     private State state = State.LOADING;
@@ -72,14 +73,14 @@ final class SharePartition implements Waiter, MemoryAccount.Owner {
         LOADING, ACTIVE, UNLOADED
     }
 
-    /** A session that has this partition. */
+    /** A share session that includes this partition. */
     interface Subscriber {
 
         /** The partition may have records or an error for the session. This method must not call the partition. */
         void wake();
     }
 
-    /** Begins to load. The client's user pays for the memory. */
+    /** Starts to load the state. The memory is charged to the client's user. */
     SharePartition(ShareContext context, SharePartitionKey key, PartitionLeader leader, ClientInfo client,
             Runnable onUnloaded) {
         this.context = context;

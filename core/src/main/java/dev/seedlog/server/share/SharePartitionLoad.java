@@ -19,13 +19,13 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of a share partition. If the group has never read the partition, this class applies {@code
- * share.auto.offset.reset}, and stores the result before any record is acquired. Otherwise the next leader would apply
- * {@code latest} again, and skip the records in between.
+ * Loads a share partition's state from the share coordinator. If the group has never read the partition, this class
+ * applies {@code share.auto.offset.reset} and persists the resulting start offset before any record is acquired.
+ * Without that write, the next leader would apply {@code latest} again and skip the records in between.
  */
 final class SharePartitionLoad {
 
-    /** The pause before another attempt, and before an error. Clients repeat a failed fetch at once. */
+    /** The delay before a retry, and before returning an error, because clients retry a failed fetch immediately. */
     private static final long BACKOFF_NANOS = Nanos.ofMillis(200);
 
     private final ShareContext context;
@@ -35,7 +35,7 @@ final class SharePartitionLoad {
     private @Nullable Rejection failure;
     private boolean isCancelled;
 
-    /** Begins the load. Its result goes to the partition in a later turn. */
+    /** Starts the load. The partition receives the result in a later event loop iteration. */
     SharePartitionLoad(ShareContext context, SharePartition partition) {
         this.context = context;
         this.partition = partition;

@@ -24,7 +24,7 @@ final class SharePartitions {
         return partition != null && partition.checkEpoch() ? partition : null;
     }
 
-    /** Like {@link #find}, but begins to load a partition that is absent. The caller must subscribe to it. */
+    /** Like {@link #find}, but starts to load a partition that is absent. The caller must subscribe to it. */
     SharePartition findOrLoad(SharePartitionKey key, PartitionLeader leader, ClientInfo client) {
         SharePartition partition = find(key);
         if (partition == null) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param epoch the epoch of the share session
  * @param named all partitions in the request
- * @param acknowledgements those of the partitions that have valid ones
- * @param malformed the partitions whose acknowledgements contradict themselves
+ * @param acknowledgements the valid acknowledgements, by partition
+ * @param malformed the partitions whose acknowledgements are malformed
  */
 record ShareRequest(ShareMember member, int epoch, List<TopicPartitionId> named,
         SortedMap<TopicPartitionId, List<Acknowledgement>> acknowledgements, Set<TopicPartitionId> malformed) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the share sessions of a shard's connections, and the share partitions that it leads. */
+/** Serves share groups on one shard: the sessions of the shard's connections and the partitions that it leads. */
 public final class ShareService implements BrokerService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShareService.class);
@@ -34,7 +34,7 @@ public final class ShareService implements BrokerService {
     private final ShareFetchHandler fetches;
     private boolean isStopped;
 
-    /** Has another shard handle a request. */
+    /** Forwards a request to another shard. */
     @FunctionalInterface
     public interface OtherShards {
 

@@ -19,8 +19,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions that one member reads from this broker. The session ends with the connection that has opened it, and
- * the member's locks end with the session.
+ * A share session: the set of partitions that one member fetches from this broker. The session closes when the
+ * connection that opened it closes, which also releases the member's locks.
  */
 final class ShareSession implements MemoryAccount.Owner {
 
@@ -55,7 +55,7 @@ final class ShareSession implements MemoryAccount.Owner {
     private int nextEpoch = 1;
     private @Nullable PendingShareFetch fetch;
 
-    /** A broker has one session for each {@link ShareMember#qualifiedId} in a group. */
+    /** Identifies a session. A broker has at most one session per group and {@link ShareMember#qualifiedId}. */
     record Key(String groupId, String memberId) implements Comparable<Key> {
         @Override
         public int compareTo(Key other) {
@@ -177,7 +177,7 @@ final class ShareSession implements MemoryAccount.Owner {
         }
     }
 
-    /** Ends the session. One that its member has opened again leaves the locks to its successor. */
+    /** Closes the session. If the member has opened a replacement session, the new session inherits the locks. */
     void close(boolean releasesLocks) {
         onClosed.accept(this);
         endWait();

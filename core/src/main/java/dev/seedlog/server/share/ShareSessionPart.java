@@ -18,9 +18,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of a share session on one shard. Each is in one of three places: ready for the next fetch, parked at
- * its {@link SharePartition} until that has records, or failed until the next request. So a fetch costs only what has
- * changed.
+ * The subset of a share session's partitions that one shard hosts. Each partition is in one of three states: ready for
+ * the next fetch, parked until its {@link SharePartition} has records, or failed until the next request. A fetch
+ * therefore does no work for partitions in which nothing has changed.
  */
 final class ShareSessionPart {
 
@@ -30,7 +30,7 @@ final class ShareSessionPart {
     private final Runnable announce;
     private final String lockOwner;
     private final Map<TopicPartitionId, Subscription> subscriptions = new LinkedHashMap<>();
-    /** A partition that was read goes to the end, so that all get their turn. */
+    /** A partition goes to the end of this set after it is read, so partitions are served round-robin. */
     private final Set<Subscription> ready = new LinkedHashSet<>();
     private final Set<Subscription> failed = new LinkedHashSet<>();
     private ShareMember member;

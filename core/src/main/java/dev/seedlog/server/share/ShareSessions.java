@@ -18,7 +18,7 @@ import java.util.function.LongFunction;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The share sessions of this shard's connections, and their calls to the shards of their partitions. */
+/** Tracks the share sessions of this shard's connections, and their pending calls to the partitions' shards. */
 final class ShareSessions {
 
     private final ShareContext context;

@@ -19,14 +19,16 @@ import dev.seedlog.share.DeliveryRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current settings of one share group. A group can override these defaults under their names without "group.":
+ * The current settings of one share group. A group can override each of these broker defaults, within the given bounds,
+ * by setting a group config of the same name without the "group." prefix:
+ *
  * <ul>
- * <li>{@code group.share.delivery.count.limit}, from {@code group.share.min.delivery.count.limit} to
- *     {@code group.share.max.delivery.count.limit};
- * <li>{@code group.share.partition.max.record.locks}, from {@code group.share.min.partition.max.record.locks} to
- *     {@code group.share.max.partition.max.record.locks};
- * <li>{@code group.share.record.lock.duration.ms}, from {@code group.share.min.record.lock.duration.ms} to
- *     {@code group.share.max.record.lock.duration.ms}.
+ *   <li>{@code group.share.delivery.count.limit}, from {@code group.share.min.delivery.count.limit} to
+ *       {@code group.share.max.delivery.count.limit};
+ *   <li>{@code group.share.partition.max.record.locks}, from {@code group.share.min.partition.max.record.locks} to
+ *       {@code group.share.max.partition.max.record.locks};
+ *   <li>{@code group.share.record.lock.duration.ms}, from {@code group.share.min.record.lock.duration.ms} to
+ *       {@code group.share.max.record.lock.duration.ms}.
  * </ul>
  */
 final class ShareSettings {

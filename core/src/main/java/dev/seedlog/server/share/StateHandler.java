@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Handles one API of the share coordinator, and splits its requests over the shards.
+ * Handles one share coordinator API, splitting each request across the shards that host its coordinators.
  *
  * @param <Q> the request's type
  * @param <A> the response's type

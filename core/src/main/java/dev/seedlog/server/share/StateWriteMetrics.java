@@ -7,7 +7,7 @@ import dev.seedlog.metric.MetricHistogram;
 import dev.seedlog.metric.MetricName;
 import dev.seedlog.metric.MetricReport;
 
-/** Counts the writes that the share coordinators of a shard get, and measures their requests. */
+/** Tracks the write rate and write latency of a shard's share coordinators. */
 final class StateWriteMetrics {
 
     private static final double MS_PER_MICRO = 0.001;

@@ -14,11 +14,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the changes of a share partition, with one call at a time. So no write overtakes an earlier one, and the
- * changes of all members during one write share the next.
+ * Persists a share partition's changes through the share coordinator. Only one request is in flight at a time, so
+ * writes cannot be reordered, and all changes made during one write are batched into the next write.
  *
- * <p>A write that fails is repeated with all changes since. Its acknowledgements get an error, although they may still
- * take effect. Only a write that is fenced ends the share partition.
+ * <p>A failed write is retried together with all later changes. The waiting acknowledgements get an error, although
+ * they may still take effect. The share partition is unloaded only if the write is fenced, or is rejected with
+ * INVALID_REQUEST or UNKNOWN_TOPIC_OR_PARTITION.
  */
 final class StateWriter {
 
@@ -36,7 +37,7 @@ final class StateWriter {
     private long confirmedCall = 1;
     private long wantedCall;
 
-    /** An acknowledgement that waits for its change. */
+    /** An acknowledgement that is waiting for its state change to be persisted. */
     private record Waiting(long change, Consumer<@Nullable Rejection> then) {
     }
 
@@ -66,7 +67,7 @@ final class StateWriter {
         return callNumber <= confirmedCall;
     }
 
-    /** Begins the next call, if one is needed and none is running. */
+    /** Starts the next call, if one is needed and none is running. */
     void advance() {
         if (call != null || backoff != null && backoff.armed()) {
             return;

@@ -1,18 +1,19 @@
 /**
- * Serves the records of share groups (KIP-932), and runs the share coordinators. The rules are in the package {@code
- * share}, and the members in {@code server.group}.
+ * Serves records to share groups (KIP-932), and runs the share coordinators. The delivery rules are in the package
+ * {@code share}, and group membership is handled in {@code server.group}.
  *
- * <p>A {@code ShareSession} lives on the shard of its connection, and a {@code SharePartition} on the shard of its
- * log. They only exchange {@code ShareMessage}s, also within one shard. The life of a ShareFetch:
+ * <p>A {@code ShareSession} lives on the shard that serves its connection, and a {@code SharePartition} lives on the
+ * shard that hosts its log. They communicate only through {@code ShareMessage}s, even within one shard. A ShareFetch is
+ * processed as follows:
  *
  * <ol>
- * <li>{@code ShareFetchHandler} checks the session's epoch, and sends the acknowledgements to their shards.
- * <li>{@code PendingShareFetch} visits the shards that may have records, one after the other. Each gets the limits
- * that the earlier ones have left, so the response has room for every record that was acquired.
- * <li>On each shard, the {@code ShareSessionPart} takes its ready partitions in turn. {@code BatchAcquirer} reads the
- * log as a Fetch does, and locks the offsets in the batch headers.
- * <li>The response leaves when it has records or its time is up, and the share coordinators have stored its
- * acknowledgements.
+ *   <li>{@code ShareFetchHandler} checks the session epoch, and sends the acknowledgements to the partitions' shards.
+ *   <li>{@code PendingShareFetch} queries the shards that may have records, one at a time. Each shard may use only the
+ *       capacity that earlier shards left, so every acquired record fits in the response.
+ *   <li>On each shard, the {@code ShareSessionPart} reads its ready partitions round-robin. {@code BatchAcquirer} reads
+ *       the log in the same way as a regular Fetch, and locks the offsets that the batch headers list.
+ *   <li>The response is sent once it has records or its wait has expired, and the share coordinators have persisted the
+ *       request's acknowledgements.
  * </ol>
  */
 @NullMarked
